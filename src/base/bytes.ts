@@ -71,7 +71,7 @@ export interface DecodedRune {
 export function decodeRune(bytes: Bytes, at: number): DecodedRune {
   const lead = bytes.charCodeAt(at);
   if (lead < 0x80) return { code: lead, size: 1 };
-  const size = lead >= 0xc2 && lead < 0xe0 ? 2 : lead >= 0xe0 && lead < 0xf0 ? 3 : lead >= 0xf0 && lead < 0xf5 ? 4 : 0;
+  const size = sequenceSize(lead);
   if (size === 0 || at + size > bytes.length) return { code: -1, size: 1 };
   let code = lead & (0xff >> (size + 1));
   for (let i = 1; i < size; i++) {
@@ -82,6 +82,14 @@ export function decodeRune(bytes: Bytes, at: number): DecodedRune {
   const tooShort = size === 3 ? code < 0x800 : size === 4 ? code < 0x10000 : false;
   if (tooShort || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return { code: -1, size: 1 };
   return { code, size };
+}
+
+/** The length of the multi-byte UTF-8 sequence that starts with the byte `lead`, or 0 if none can start with it. */
+function sequenceSize(lead: number): number {
+  if (lead < 0xc2) return 0;
+  if (lead < 0xe0) return 2;
+  if (lead < 0xf0) return 3;
+  return lead < 0xf5 ? 4 : 0;
 }
 
 /** The text of UTF-8 bytes; each invalid byte becomes U+FFFD. */

@@ -256,8 +256,12 @@ export function clientCalls(frame: Frame, ordinal: number, exampleCalls: number)
     call !== undefined && call.id > exampleCalls ? [call] : [],
   );
   const calls = [...ended, ...frame.calls.filter(({ isBackground }) => !isBackground)];
-  const rankOf = ({ id, kind, state, partOf }: CallFrame) =>
-    isWorkloadCall(id) ? 3 : partOf?.step === 'wait' ? 1 : kind === 'watch' ? 2 : state === 'open' ? 0 : 1;
+  const rankOf = ({ id, kind, state, partOf }: CallFrame): number => {
+    if (isWorkloadCall(id)) return 3;
+    if (partOf?.step === 'wait') return 1;
+    if (kind === 'watch') return 2;
+    return state === 'open' ? 0 : 1;
+  };
   const isLater = (a: CallFrame, b: CallFrame) => (a.state === 'open' ? a.id > b.id : (a.endedAt - b.endedAt || a.id - b.id) > 0);
   // The search begins at the newest call, which replaces nearly all others of its client.
   const isReplaced = (call: CallFrame) =>

@@ -3,12 +3,16 @@ import { spawn } from 'node:child_process';
 
 /** Does nothing if there is no browser or no display. */
 export function openBrowser(url: string): void {
-  const { platform, env } = process;
-  const hasScreen = env.DISPLAY !== undefined || env.WAYLAND_DISPLAY !== undefined;
-  const [program, ...args] =
-    platform === 'darwin' ? ['open', url] : platform === 'win32' ? ['explorer.exe', url] : hasScreen ? ['xdg-open', url] : [];
+  const program = openerOf(process);
   if (program === undefined) return;
-  const child = spawn(program, args, { stdio: 'ignore', detached: true });
+  const child = spawn(program, [url], { stdio: 'ignore', detached: true });
   child.on('error', () => undefined); // no opener is installed; the URL has been printed
   child.unref();
+}
+
+function openerOf({ platform, env }: NodeJS.Process): string | undefined {
+  if (platform === 'darwin') return 'open';
+  if (platform === 'win32') return 'explorer.exe';
+  const hasScreen = env.DISPLAY !== undefined || env.WAYLAND_DISPLAY !== undefined;
+  return hasScreen ? 'xdg-open' : undefined;
 }

@@ -116,7 +116,10 @@ function ruleLine(fault: MessageRule | FaultOf<'release'>, links: string): strin
 
 function clockChanges({ rate, jump }: FaultOf<'clock'>): readonly string[] {
   if (rate === undefined && jump === undefined) return ['ok'];
-  return [...(rate ? [`x${rate}`] : []), ...(jump ? [`${jump < 0 ? '-' : '+'}${durationText(Math.abs(jump))}`] : [])];
+  const changes: string[] = [];
+  if (rate) changes.push(`x${rate}`);
+  if (jump) changes.push(`${jump < 0 ? '-' : '+'}${durationText(Math.abs(jump))}`);
+  return changes;
 }
 
 function cutLine({ cause, links }: FaultOf<'cut'>): string {

@@ -19,8 +19,11 @@ export const EXEC_VALUES = /^(?:-[ceunw]|--(?:container|env|user|namespace|workd
 export function remoteCommandOf(program: string, args: readonly string[]): RemoteCommand | undefined {
   const isSsh = program === 'ssh';
   if (!isSsh && !(MANAGERS.test(program) && args.includes('exec'))) return undefined;
-  const skipOptions = (words: readonly string[]): readonly string[] =>
-    words[0]?.startsWith('-') ? skipOptions(words.slice((isSsh ? SSH_VALUES : EXEC_VALUES).test(words[0]) ? 2 : 1)) : words;
+  const optionsWithValue = isSsh ? SSH_VALUES : EXEC_VALUES;
+  const skipOptions = (words: readonly string[]): readonly string[] => {
+    if (!words[0]?.startsWith('-')) return words;
+    return skipOptions(words.slice(optionsWithValue.test(words[0]) ? 2 : 1));
+  };
   const [host = '', ...rest] = skipOptions(isSsh ? args : args.slice(args.indexOf('exec') + 1));
   return { member: membersIn([host], program)[0], commands: commandsOf(skipOptions(rest)) };
 }

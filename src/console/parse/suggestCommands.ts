@@ -124,7 +124,10 @@ export function hintForFlag(command: string, words: readonly string[], typed: st
 function secondsIn(duration: string): number | undefined {
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(duration) ?? [];
   if (amount === undefined) return undefined;
-  return unit === 'ms' ? Number(amount) / 1000 : Number(amount) * (unit === 'h' ? 3600 : unit === 'm' ? 60 : 1);
+  if (unit === 'ms') return Number(amount) / 1000;
+  if (unit === 'm') return Number(amount) * 60;
+  if (unit === 'h') return Number(amount) * 3600;
+  return Number(amount);
 }
 
 /** `put KEY` or `put KEY=VALUE`. */

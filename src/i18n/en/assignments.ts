@@ -95,14 +95,10 @@ export const assignments = {
   tryAgain: 'Try again',
   reopen: 'Open',
   notCommitted: 'Selected but not submitted. Go back and press Submit answer.',
-  applies: (applies: boolean, isChosen: boolean): string =>
-    applies
-      ? isChosen
-        ? 'Applies.'
-        : 'Applies, but you did not choose it.'
-      : isChosen
-        ? 'Does not apply, but you chose it.'
-        : 'Does not apply.',
+  applies: (applies: boolean, isChosen: boolean): string => {
+    if (applies) return isChosen ? 'Applies.' : 'Applies, but you did not choose it.';
+    return isChosen ? 'Does not apply, but you chose it.' : 'Does not apply.';
+  },
   askName:
     'Your exercises are drawn from your name, and you hand in under that name. Check it now: to change it later, you must start over.',
   fixName: 'Start with this name',

@@ -59,7 +59,8 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
   const isLock = status.kind === 'lock';
   const subject = client(status.client, 'start');
   const target = isLock ? `lock ${status.name}` : election(status.name);
-  const holds = isPast ? (isLock ? 'got' : 'won') : isLock ? 'holds' : 'has won';
+  const verb = isLock ? { past: 'got', present: 'holds' } : { past: 'won', present: 'has won' };
+  const holds = isPast ? verb.past : verb.present;
   switch (status.state) {
     case 'waiting': {
       const holder = ownerName(status.holder, client, 'within');

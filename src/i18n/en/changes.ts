@@ -20,8 +20,10 @@ export const changes = {
   }),
   now: {
     leads: (leader: string, term: number, isStill: boolean) => `${leader} ${isStill ? 'still ' : ''}leads term ${term}`,
-    tolerance: (count: number, isMore: boolean) =>
-      count === 0 ? `one ${isMore ? 'more ' : ''}failure can stop it` : `any ${count} ${isMore ? 'more ' : ''}may fail`,
+    tolerance: (count: number, isMore: boolean) => {
+      const more = isMore ? 'more ' : '';
+      return count === 0 ? `one ${more}failure can stop it` : `any ${count} ${more}may fail`;
+    },
     oldData: (members: readonly string[]) => `${listWithVerb(members, 'has', 'have')} old data`,
     removed: 'it is removed, and accepts no writes',
     leasesStopped: 'no lease expires without a leader',

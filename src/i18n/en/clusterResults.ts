@@ -35,10 +35,6 @@ export function summarizeReports(reports: readonly EndpointReport[], nameless: s
     ...new Set(reports.filter(test).map(({ member }) => (member === 0 ? nameless : `n${member}`))),
   ];
   const passed = reports.filter(({ failure }) => failure === undefined);
-  const hashes = passed.flatMap(({ hash }) => hash ?? []);
-  const [first] = hashes;
-  const isDifferent = hashes.some((a) => hashes.some((b) => a.revisions === b.revisions && a.value !== b.value));
-  const isComparable = hashes.every(({ revisions }) => revisions === first?.revisions);
   const failures = reports.flatMap(({ failure }) => (typeof failure === 'object' ? failure : []));
   return {
     passed: passed.length,
@@ -49,9 +45,16 @@ export function summarizeReports(reports: readonly EndpointReport[], nameless: s
     reasons: [...new Set(failures.flatMap((failure) => ('error' in failure ? failure.error : failure.alarms)))].join('; '),
     leaders: names(({ leader }) => leader === 'itself'),
     knowsLeader: passed.some(({ leader }) => leader !== 'none'),
-    hashes:
-      hashes.length < 2 ? undefined : isDifferent ? ('differ' as const) : isComparable ? ('match' as const) : ('apart' as const),
+    hashes: compareHashes(passed),
   };
+}
+
+function compareHashes(reports: readonly EndpointReport[]): 'differ' | 'match' | 'apart' | undefined {
+  const hashes = reports.flatMap(({ hash }) => hash ?? []);
+  if (hashes.length < 2) return undefined;
+  if (hashes.some((a) => hashes.some((b) => a.revisions === b.revisions && a.value !== b.value))) return 'differ';
+  const isComparable = hashes.every(({ revisions }) => revisions === hashes[0]?.revisions);
+  return isComparable ? 'match' : 'apart';
 }
 
 function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): ResultWording {

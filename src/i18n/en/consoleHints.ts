@@ -58,8 +58,13 @@ export const consoleHints = {
   shellExited: 'The shell exited here, but you can keep using this console.',
   leftOut: (count: number) =>
     `The shell exited here, so the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. You can keep using this console.`,
-  interrupted: (seconds: number, count: number) =>
-    `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time${count === 0 ? '. --wait SECONDS gives it longer.' : `, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`}`,
+  interrupted: (seconds: number, count: number) => {
+    const duration = seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`;
+    const interruption = `It was interrupted with Ctrl-C after ${duration} of virtual time`;
+    if (count === 0) return `${interruption}. --wait SECONDS gives it longer.`;
+    const commands = count === 1 ? 'command' : `${count} commands`;
+    return `${interruption}, and the remaining ${commands} did not run. Append & to run it in the background.`;
+  },
   notRun: (commands: RichText) => rich`Not run: ${commands}`,
   andMore: (count: number) => `and ${count} more`,
   foreignComment: (line: string) => rich`Comments begin with # here: ${propose(line)}`,

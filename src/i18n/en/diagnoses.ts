@@ -54,14 +54,22 @@ export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: b
 
 /** `total` names all voters. It is omitted if the sentence has named them already. */
 function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, isPast: boolean, total?: string): string {
-  const be = (count: number) => (count === 1 ? (isPast ? 'was' : 'is') : isPast ? 'were' : 'are');
+  const singular = isPast ? 'was' : 'is';
+  const plural = isPast ? 'were' : 'are';
+  const be = (count: number) => (count === 1 ? singular : plural);
   const paused = names.length === 0 ? '' : `, and ${names.length} ${be(names.length)} paused`;
   const ofThem = hasLearner ? ' of them' : '';
   switch (cause) {
-    case 'processes':
-      return `${have === 0 ? 'none' : total ? have : `only ${have}`}${total ? ` of ${total}` : ofThem} ${be(have || 1)} running${paused}`;
-    case 'links':
-      return `no ${hasLearner ? 'voting ' : ''}member ${isPast ? 'reached' : 'reaches'} ${total ? `${needed} of ${total}` : have === 1 ? 'another' : `more than ${have}`}${paused}`;
+    case 'processes': {
+      const ofTotal = total ? ` of ${total}` : ofThem;
+      if (have === 0) return `none${ofTotal} ${singular} running${paused}`;
+      return `${total ? '' : 'only '}${have}${ofTotal} ${be(have)} running${paused}`;
+    }
+    case 'links': {
+      const noneReaches = `no ${hasLearner ? 'voting ' : ''}member ${isPast ? 'reached' : 'reaches'}`;
+      if (total) return `${noneReaches} ${needed} of ${total}${paused}`;
+      return `${noneReaches} ${have === 1 ? 'another' : `more than ${have}`}${paused}`;
+    }
     case 'stalledDisk':
       return `${names.length === 1 ? `${names[0]}’s disk` : `the disks of ${list(names)}`} ${be(names.length)} stalled`;
     case 'slowDisk':

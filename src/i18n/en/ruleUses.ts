@@ -196,10 +196,18 @@ export const ruleUses: RuleUseTexts = {
       .map((each) => `${entries(each.entries)} to ${members(each.to, name)}`)
       .join('; ')}.`,
   ],
-  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => [
-    matchIndex > acknowledged ? `matchIndex ${matchIndex}` : `${name(follower)} has ${matchIndex}`,
-    `${self} ${matchIndex > before ? `raised ${name(follower)}’s matchIndex from ${before} to` : `confirmed ${name(follower)}’s matchIndex of`} ${matchIndex}${matchIndex > acknowledged ? `, although the response acknowledged only index ${acknowledged}` : ''}; nextIndex is ${nextIndex}${nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : ''}.`,
-  ],
+  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => {
+    const update =
+      matchIndex > before
+        ? `raised ${name(follower)}’s matchIndex from ${before} to`
+        : `confirmed ${name(follower)}’s matchIndex of`;
+    const matchNote = matchIndex > acknowledged ? `, although the response acknowledged only index ${acknowledged}` : '';
+    const nextNote = nextIndex > matchIndex + 1 ? ' (etcd advances it when it sends)' : '';
+    return [
+      matchIndex > acknowledged ? `matchIndex ${matchIndex}` : `${name(follower)} has ${matchIndex}`,
+      `${self} ${update} ${matchIndex}${matchNote}; nextIndex is ${nextIndex}${nextNote}.`,
+    ];
+  },
   appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
     `retry from ${nextIndex}`,
     `${self} lowered ${name(follower)}’s nextIndex to ${nextIndex}: their logs do not match at prevLogIndex ${rejectedIndex}.`,

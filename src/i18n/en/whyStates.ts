@@ -114,11 +114,12 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)}, the leader of term ${leaderTerm}, does not have entry ${index} of term ${term}.`,
     'Entries flow only from the leader, which overwrites those that conflict with its log.',
   ],
-  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => [
-    !isFinal
-      ? `Entry ${index} of term ${term} conflicts with an entry that is committed at that index.`
-      : `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.${isOfCall ? ' etcd does not tell the client this.' : ''}`,
-  ],
+  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => {
+    if (!isFinal) return [`Entry ${index} of term ${term} conflicts with an entry that is committed at that index.`];
+    const other = byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`;
+    const loss = `${index} of term ${term} will never be committed, because ${other} is committed at that index.`;
+    return [isOfCall ? `The write is lost: its entry ${loss} etcd does not tell the client this.` : `Entry ${loss}`];
+  },
   noLeaderForEntry: ({ index, term }) => [
     `Only a leader commits entries, and no running member leads term ${term} or a later one.`,
     `Entry ${index} can be committed only if a member that has it is elected.`,

@@ -90,7 +90,10 @@ export const assignments: typeof english = {
   tryAgain: '再试一次',
   reopen: '打开',
   notCommitted: '已选择但尚未确认，请返回并点“确认答案”。',
-  applies: (applies, isChosen) => (applies ? (isChosen ? '应选。' : '漏选。') : isChosen ? '错选。' : '不应选。'),
+  applies: (applies, isChosen) => {
+    if (applies) return isChosen ? '应选。' : '漏选。';
+    return isChosen ? '错选。' : '不应选。';
+  },
   askName: '练习题按你的姓名生成，交作业时也用这个姓名。请仔细核对，之后要改姓名只能从头开始。',
   fixName: '确认姓名并开始',
   fixedName: '练习题是按这个姓名生成的，要改姓名只能从头开始。',

@@ -21,8 +21,10 @@ export const changes: typeof english = {
   }),
   now: {
     leads: (leader, term, isStill) => `Leader ${isStill ? '仍' : ''}是 ${leader}（任期 ${term}）`,
-    tolerance: (count, isMore) =>
-      count === 0 ? `${isMore ? '再' : ''}有 1 个节点故障就可能不可用` : `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`,
+    tolerance: (count, isMore) => {
+      if (count === 0) return `${isMore ? '再' : ''}有 1 个节点故障就可能不可用`;
+      return `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`;
+    },
     oldData: (members) => `${members.join('、')} 数据落后`,
     removed: '它已被移除，不再接受写入',
     leasesStopped: '没有 Leader，租约不会过期',

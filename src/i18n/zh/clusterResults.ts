@@ -53,8 +53,8 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
   if (typed === 'move-leader') return ['失败', 'Leader 没有转移：move-leader 必须发给 Leader。', `这次发给了 ${all.join('、')}。`];
   const short = `${count}已响应`;
   if (passed === 0) return [short, `“${typed}”执行失败。`, detail()];
-  const leading =
-    leaders.length > 0 ? `${leaders.join('、')} 自称 Leader` : `${only ? '它' : '都'}${knowsLeader ? '不是' : '不知道谁是'} Leader`;
+  const noneLeads = `${only ? '它' : '都'}${knowsLeader ? '不是' : '不知道谁是'} Leader`;
+  const leading = leaders.length > 0 ? `${leaders.join('、')} 自称 Leader` : noneLeads;
   const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
   return [short, `${only ?? some}已响应${finding ? `，${finding}` : ''}。`, detail('这条命令由节点在本地处理，不需要多数派。')];
 }

@@ -39,7 +39,9 @@ export function tooFewReached(member: string, { side, have, includesItself, vote
 
 export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean, isStill = false): string {
   const { voters, side, hasLearner } = shortage;
-  const total = `${side === undefined ? '' : `${SIDES[side]}的 `}${voters} 个${hasLearner ? (isSimple ? '有投票权的' : '投票') : ''}节点`;
+  const ofSide = side === undefined ? '' : `${SIDES[side]}的 `;
+  const voting = isSimple ? '有投票权的' : '投票';
+  const total = `${ofSide}${voters} 个${hasLearner ? voting : ''}节点`;
   const event = isStill ? '集群仍凑不齐多数派' : '集群失去了多数派';
   return `${isPast ? event : '凑不齐多数派'}：${sentence(shortageCause(shortage, total), isPast)}`;
 }

@@ -172,10 +172,16 @@ export const ruleUses: RuleUseTexts = {
       .map((each) => `向 ${members(each.to, name)} 发送${entries(each.entries)}`)
       .join('；')}。`,
   ],
-  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => [
-    matchIndex > acknowledged ? `matchIndex 为 ${matchIndex}` : `${name(follower)} 已同步到 ${matchIndex}`,
-    `${self} ${matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`} ${matchIndex}${matchIndex > acknowledged ? `（但响应只确认到索引 ${acknowledged}）` : ''}，nextIndex 为 ${nextIndex}${nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : ''}。`,
-  ],
+  appendSucceeded: ({ follower, acknowledged, before, matchIndex, nextIndex }, { self, name }) => {
+    const update =
+      matchIndex > before ? `把 ${name(follower)} 的 matchIndex 从 ${before} 推进到` : `确认 ${name(follower)} 的 matchIndex 仍为`;
+    const matchNote = matchIndex > acknowledged ? `（但响应只确认到索引 ${acknowledged}）` : '';
+    const nextNote = nextIndex > matchIndex + 1 ? '（etcd 在发送时就推进它）' : '';
+    return [
+      matchIndex > acknowledged ? `matchIndex 为 ${matchIndex}` : `${name(follower)} 已同步到 ${matchIndex}`,
+      `${self} ${update} ${matchIndex}${matchNote}，nextIndex 为 ${nextIndex}${nextNote}。`,
+    ];
+  },
   appendFailed: ({ follower, rejectedIndex, nextIndex }, { self, name }) => [
     `从 ${nextIndex} 重试`,
     `${self} 把 ${name(follower)} 的 nextIndex 回退到 ${nextIndex}：双方日志在 prevLogIndex ${rejectedIndex} 处不匹配。`,

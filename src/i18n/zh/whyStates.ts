@@ -105,11 +105,12 @@ export const whyStates: SentenceTable<StateReason> = {
     `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这个条目（索引 ${index}，任期 ${term}）。`,
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
-  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => [
-    !isFinal
-      ? `任期 ${term} 的条目 ${index} 与该索引上已提交的条目冲突。`
-      : `${isOfCall ? '这次写入已丢失：它对应的' : ''}条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
-  ],
+  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => {
+    if (!isFinal) return [`任期 ${term} 的条目 ${index} 与该索引上已提交的条目冲突。`];
+    const other = byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`;
+    const loss = `条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${other}日志。`;
+    return [isOfCall ? `这次写入已丢失：它对应的${loss}etcd 不会把这一点告知客户端。` : loss];
+  },
   noLeaderForEntry: ({ index, term }) => [
     `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,
     `只有持有条目 ${index} 的节点当选，它才可能提交。`,

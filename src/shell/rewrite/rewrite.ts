@@ -349,9 +349,10 @@ function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
   if (name !== 'set' || at < 0) return undefined;
   const isLong = args[at] === 'xtrace';
   const isOn = (isLong ? args[at - 1] : args[at])?.startsWith('-') === true;
-  const others = isLong
-    ? args.flatMap((arg, place) => (place === at ? [] : place === at - 1 ? [arg.slice(0, -1)] : [arg]))
-    : args.map((arg, place) => (place === at ? arg.replace('x', '') : arg));
+  const others = args.map((arg, place) => {
+    if (place === at) return isLong ? '' : arg.replace('x', '');
+    return isLong && place === at - 1 ? arg.slice(0, -1) : arg;
+  });
   const remaining = others.filter((arg) => !/^[-+]?$/.test(arg));
   const assignment: SimpleCommandNode = { ...command(''), name: null };
   assignment.assignments.push({ type: 'Assignment', name: TRACED, value: word(isOn ? '1' : ''), append: false, array: null });

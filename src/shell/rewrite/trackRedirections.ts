@@ -81,8 +81,12 @@ export function stdinBytes(stdin: unknown, streamFlags: string): Bytes {
 /** Adds the prefix variable to a command. @param head the number of lines that a following `head` takes */
 export function markStreams(command: SimpleCommandNode, streams: Streams, head: number | undefined): void {
   const { input, isFile, output, errors, isError } = streams;
-  const letters = `${input ? (isFile ? 'f' : 'i') : ''}${output ? 'o' : ''}${errors ? 'e' : ''}${isError && !output ? 's' : ''}`;
-  const streamFlags = letters + (head === undefined ? '' : `h${head},`);
+  let streamFlags = '';
+  if (input) streamFlags += isFile ? 'f' : 'i';
+  if (output) streamFlags += 'o';
+  if (errors) streamFlags += 'e';
+  if (isError && !output) streamFlags += 's';
+  if (head !== undefined) streamFlags += `h${head},`;
   if (streamFlags !== '') command.assignments.push(appendAssignment(STREAMS_VARIABLE, streamFlags));
 }
 

@@ -87,7 +87,9 @@ export function parseNegativeHead(
 ): { readonly unit: 'n' | 'c'; readonly count: number; readonly others: string[] } | undefined {
   const words = args.flatMap((arg) => {
     const [, flag = '', count = ''] = /^(?:-([nc])|--(?:lines|bytes)=)(-.+)$/.exec(arg) ?? [];
-    return count === '' ? [arg] : [`-${flag === '' ? (arg.startsWith('--b') ? 'c' : 'n') : flag}`, count];
+    if (count === '') return [arg];
+    if (flag !== '') return [`-${flag}`, count];
+    return [arg.startsWith('--b') ? '-c' : '-n', count];
   });
   const at = words.findIndex((each, index) => /^-[nc]$/.test(words[index - 1] ?? '') && /^-\d/.test(each));
   if (at < 0) return undefined;

@@ -126,7 +126,7 @@ export function evaluateArithmetic(text: string, scope: ArithmeticScope, depth =
 /** `255`, `0377`, `0xff`, `16#ff`. */
 function parseLiteral(token: string): bigint {
   const [, explicit, prefix, digits = ''] = /^(?:(\d+)#|(0[xX]?))?(.*)$/.exec(token) ?? [];
-  const base = explicit !== undefined ? Number(explicit) : prefix === undefined ? 10 : prefix === '0' ? 8 : 16;
+  const base = explicit === undefined ? baseOfPrefix(prefix) : Number(explicit);
   const invalid = (message: string) => new ArithmeticError(`${message} (error token is "${token}")`);
   if (base < 2 || base > DIGITS.length) throw invalid('invalid arithmetic base');
   if (explicit !== undefined && digits === '') throw invalid('invalid integer constant');
@@ -135,6 +135,11 @@ function parseLiteral(token: string): bigint {
     if (digit < 0 || digit >= base) throw invalid('value too great for base');
     return value * BigInt(base) + BigInt(digit);
   }, 0n);
+}
+
+function baseOfPrefix(prefix: string | undefined): number {
+  if (prefix === undefined) return 10;
+  return prefix === '0' ? 8 : 16;
 }
 
 function divisor(value: bigint): bigint {

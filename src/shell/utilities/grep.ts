@@ -28,7 +28,7 @@ export async function runGrep(name: string, args: readonly string[], run: RunOri
     if (text === undefined) return failed(`${name}: ${path}: No such file or directory`, 2);
     if (text !== '') patterns.push(text.replace(/\n$/, ''));
   }
-  const syntax = name === 'fgrep' || has('F') ? 'fixed' : has('P') ? 'perl' : name === 'egrep' || has('E') ? 'extended' : 'basic';
+  const syntax = syntaxOf(name, has);
   const invalid = options.find(([option, value]) => /^[mABC]$/.test(option) && !/^\d+$/.test(value));
   if (invalid !== undefined) return failed(`${name}: ${invalid[1]}: invalid argument of -${invalid[0]}`, 2);
   if (valuesOf('m').at(-1) === '0') return exitWith(1);
@@ -56,6 +56,14 @@ export async function runGrep(name: string, args: readonly string[], run: RunOri
     return matches.map((match) => `${file}${has('n') ? number : ''}${match}\n`);
   });
   return { ...result, stdout: lines.join('') };
+}
+
+type Syntax = 'fixed' | 'basic' | 'extended' | 'perl';
+
+function syntaxOf(name: string, hasOption: (letter: string) => boolean): Syntax {
+  if (name === 'fgrep' || hasOption('F')) return 'fixed';
+  if (hasOption('P')) return 'perl';
+  return name === 'egrep' || hasOption('E') ? 'extended' : 'basic';
 }
 
 /** The non-empty matches. @param isLongest POSIX takes the longest alternative where JavaScript takes the first */
@@ -103,7 +111,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 
 /** A grep pattern in JavaScript's syntax. */
-function translate(pattern: string, syntax: 'fixed' | 'basic' | 'extended' | 'perl'): string {
+function translate(pattern: string, syntax: Syntax): string {
   const expandClasses = (text: string) => text.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole);
   if (syntax === 'fixed') return escapeRegExp(pattern);
   if (syntax === 'perl')

@@ -29,9 +29,9 @@ export async function runJq(args: readonly string[], run: RunOriginal, read: Rea
   const [given = '.', ...files] = operands;
   const hasOption = (pattern: RegExp) => options.some((option) => pattern.test(option));
   const readsFiles = !hasOption(/^(?:-[a-zA-Z]*n|--null-input|--(?:json)?args$)/);
-  const texts = readsFiles
-    ? await Promise.all((files.length === 0 ? ['-'] : files).map((path) => read(path === '-' ? undefined : path)))
-    : [];
+  const paths = files.length === 0 ? ['-'] : files;
+  const readPath = (path: string) => read(path === '-' ? undefined : path);
+  const texts = readsFiles ? await Promise.all(paths.map(readPath)) : [];
   const input = texts.join('');
   const sources = [input, ...args];
   for (const [at, option] of options.entries()) {

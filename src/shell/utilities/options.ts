@@ -29,7 +29,9 @@ export function parseOptions(command: string, specification: string, args: reado
       const isLong = dashes === '--';
       if (option === undefined || isLong === (name.length === 1) || (isLong && attached !== '' && !option.hasValue))
         return fail(unsupported(command, isLong ? arg : dashes + name));
-      const value = !option.hasValue ? '' : attached === '' ? rest.shift() : attached.slice(isLong ? 1 : 0);
+      const attachedValue = isLong ? attached.slice(1) : attached;
+      const takeValue = () => (attached === '' ? rest.shift() : attachedValue);
+      const value = option.hasValue ? takeValue() : '';
       if (value === undefined) return fail(failed(`${command}: option '${dashes}${name}' requires an argument`, 2));
       if (!option.hasValue && attached !== '') rest.unshift(`-${attached}`);
       options.push([option.names[0] ?? name, value]);

@@ -96,8 +96,11 @@ export const PhaseRow = { phase: (row: Row): RecordedPhase => CALL_PHASES[row.p]
 
 /** The response of member `b` to client `a`. */
 export const AnswerRow = {
-  outcome: (row: Row): 'error' | 'stream' | 'compareFailed' | 'ok' =>
-    row.p === 0 ? 'error' : row.p === 2 ? 'stream' : row.q === 1 ? 'compareFailed' : 'ok',
+  outcome: (row: Row): 'error' | 'stream' | 'compareFailed' | 'ok' => {
+    if (row.p === 0) return 'error';
+    if (row.p === 2) return 'stream';
+    return row.q === 1 ? 'compareFailed' : 'ok';
+  },
   arrivesAt: CallRow.arrivesAt,
 };
 

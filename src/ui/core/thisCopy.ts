@@ -46,8 +46,13 @@ export function abilitiesOf({ location, isSingleFile, publishedUrl }: CopyFacts)
   const isLocal = isServed && !isPrivate && LOCAL_HOSTNAME.test(location.hostname);
   const ownUrl = isServed && !isPrivate ? location.origin + location.pathname : undefined;
   const isSite = isServed && !isSingleFile;
+  function place(): CopyAbilities['place'] {
+    if (isPrivate) return 'private';
+    if (isLocal) return 'localhost';
+    return isServed ? 'host' : 'disk';
+  }
   return {
-    place: isPrivate ? 'private' : isLocal ? 'localhost' : isServed ? 'host' : 'disk',
+    place: place(),
     isSite,
     mayHaveLocalServer: isSite && isLocal,
     sharesLocks: isServed,

@@ -28,7 +28,11 @@ export function adviceFor(model: Model, member: MemberFrame, kind: RequestKind, 
 
 /** A member that certainly serves such a request: if possible one that needs no election first, was not tried, and is no leader. */
 export function servingMember(model: Model, kind: RequestKind, tried: readonly MemberFrame[]): MemberFrame | undefined {
-  const rank = (member: MemberFrame) =>
-    (servesImmediately(model, member, kind) ? 0 : 4) + (tried.includes(member) ? 2 : 0) + (member.role === 'leader' ? 1 : 0);
+  const rank = (member: MemberFrame): number => {
+    const electionCost = servesImmediately(model, member, kind) ? 0 : 4;
+    const triedCost = tried.includes(member) ? 2 : 0;
+    const leaderCost = member.role === 'leader' ? 1 : 0;
+    return electionCost + triedCost + leaderCost;
+  };
   return model.frame.members.filter((member) => canServe(model, member, kind) === 'yes').sort((a, b) => rank(a) - rank(b))[0];
 }

@@ -26,19 +26,12 @@ const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch$)/;
 const READ_ERRORS = ['compacted', 'futureRevision', 'permissionDenied'] as const;
 
 export function endCall(begun: BegunCall, outcome: Outcome, at: number): EndedCall {
-  const { call, client, member, begunAt, request, generation, compactedTo, command, applied, watch } = begun;
+  const { call, client, member, begunAt, request, generation, command, applied, watch } = begun;
   const response = outcome.type === 'ok' ? outcome.response : undefined;
   const range = 'key' in request ? { key: request.key, rangeEnd: 'rangeEnd' in request ? request.rangeEnd : '' } : undefined;
   const isAsked = request.type === 'compaction' || (request.type === 'range' && request.revision > 0);
   const revision = isAsked ? request.revision : (response?.header.revision ?? 0);
-  const facts: ResultFacts =
-    compactedTo !== undefined
-      ? { type: 'watchCompacted', compactedTo }
-      : outcome.type === 'ok'
-        ? (clusterFacts(request, outcome.response) ?? responseFacts(request, outcome.response))
-        : begun.isDownloaded
-          ? { type: 'ok' }
-          : failureFacts(request, outcome);
+  const facts = outcomeFacts(begun, outcome);
   const isEnqueue = request.type === 'txn' && request.success[0]?.type === 'put';
   const partOf = command && { command, ...(isEnqueue && { isEnqueue }) };
   const typed = begun.part?.name ?? (STORE_REQUEST.test(request.type) ? undefined : COMMAND_NAMES[request.type]);
@@ -53,6 +46,12 @@ export function endCall(begun: BegunCall, outcome: Outcome, at: number): EndedCa
     ...(request.type === 'txn' && response?.type === 'txn' && { failedTxn: failedTxnOf(request, response) }),
     reads: currentReads(request, response).map(({ key, rangeEnd }) => ({ key, rangeEnd })),
   };
+}
+
+function outcomeFacts({ request, compactedTo, isDownloaded }: BegunCall, outcome: Outcome): ResultFacts {
+  if (compactedTo !== undefined) return { type: 'watchCompacted', compactedTo };
+  if (outcome.type === 'ok') return clusterFacts(request, outcome.response) ?? responseFacts(request, outcome.response);
+  return isDownloaded ? { type: 'ok' } : failureFacts(request, outcome);
 }
 
 function failedTxnOf(request: TxnRequest, response: TxnResponse): FailedTxn | undefined {

@@ -1,6 +1,6 @@
 /** Quorum status of a linearizable read (ReadIndex) that waits for the leader to confirm its leadership. */
 import { claimConfirmation, modelOf } from '../availability/index.ts';
-import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { stuckCall } from './blocked.ts';
 import type { QuorumStatusData } from './types.ts';
 
@@ -15,17 +15,16 @@ export function readIndexStatus(frame: Frame, leader: MemberFrame): QuorumStatus
       frame.members[member - 1]?.leader === leader.ordinal,
   );
   if (call === undefined) return undefined;
-  const isInFlight = (matches: (flight: Flight) => boolean) =>
-    frame.flights.some((flight) => flight.lostAt === undefined && matches(flight));
-  const phase = isInFlight((flight) => flight.kind === 'readIndexAnswer' && flight.to === call.member)
-    ? 'answers'
-    : isInFlight((flight) => flight.carriesRead)
-      ? 'confirms'
-      : isInFlight((flight) => flight.kind === 'readIndex' && flight.from === call.member)
-        ? 'asks'
-        : undefined;
+  const phase = phaseInFlight(frame, call.member);
   if (phase === undefined) return undefined;
   const member = frame.members[call.member - 1]?.name ?? '';
   const claims = claimConfirmation(modelOf(frame), leader);
   return { type: 'read', call: stuckCall(call), leader: leader.name, member, phase, others: frame.quorum - 1, claims };
+}
+
+function phaseInFlight(frame: Frame, member: number): 'answers' | 'confirms' | 'asks' | undefined {
+  const flights = frame.flights.filter(({ lostAt }) => lostAt === undefined);
+  if (flights.some(({ kind, to }) => kind === 'readIndexAnswer' && to === member)) return 'answers';
+  if (flights.some(({ carriesRead }) => carriesRead)) return 'confirms';
+  return flights.some(({ kind, from }) => kind === 'readIndex' && from === member) ? 'asks' : undefined;
 }

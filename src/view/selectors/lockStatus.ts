@@ -89,7 +89,9 @@ function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
   const entry = entryText(frame.texts, committedTerm(frame, index), index);
   const isRevoked = entry !== undefined && isLeaseRevoke(entry);
   const isReleased = session?.step === 'release' && session.calls.at(-1) === entry?.call;
-  const cause = isRevoked ? (entry.call === 0 ? 'expired' : 'revoked') : isReleased ? 'released' : 'deleted';
+  const revokeCause = entry?.call === 0 ? 'expired' : 'revoked';
+  const deleteCause = isReleased ? 'released' : 'deleted';
+  const cause = isRevoked ? revokeCause : deleteCause;
   const isUnaware = session !== undefined && isRunning(frame, session);
   return { ...ownerOf(frame, lifetime), cause, index, revision: frame.revisionAt.get(index), isUnaware };
 }

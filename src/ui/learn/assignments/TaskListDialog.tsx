@@ -120,8 +120,12 @@ function TaskRow({ item, progress, isCurrent, isNext, onOpen }: TaskRowProps) {
   const texts = messages.assignments;
   const language = useLanguage();
   const status = statusOf(item, progress);
-  const retry = item.type === 'challenge' ? texts.tryAgain : texts.resume;
-  const verb = status === 'done' ? texts.reopen : isCurrent ? texts.resume : status === 'open' ? texts.start : retry;
+  function verb(): string {
+    if (status === 'done') return texts.reopen;
+    if (isCurrent) return texts.resume;
+    if (status === 'open') return texts.start;
+    return item.type === 'challenge' ? texts.tryAgain : texts.resume;
+  }
   const name = describeItem(messages, item, language);
   return (
     <>
@@ -129,8 +133,8 @@ function TaskRow({ item, progress, isCurrent, isNext, onOpen }: TaskRowProps) {
         <p className={styles.name}>{name}</p>
         <p className={styles.note}>{describeProgress(texts, item, progress)}</p>
       </div>
-      <Button kind={isNext ? 'primary' : undefined} aria-label={`${verb} · ${name}`} onClick={onOpen}>
-        {verb}
+      <Button kind={isNext ? 'primary' : undefined} aria-label={`${verb()} · ${name}`} onClick={onOpen}>
+        {verb()}
       </Button>
     </>
   );

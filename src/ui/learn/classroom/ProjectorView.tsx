@@ -46,6 +46,13 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
   }, []);
   const question = projectorState?.current.find((mark) => mark.type === 'question');
   const isQuestionOpen = question !== undefined && projectorState?.isAnswered === false;
+  function primaryAction(): { readonly type: 'back' | 'reveal' | 'next'; readonly label: string } {
+    if (projectorState?.isAway) return { type: 'back', label: messages.backToLesson };
+    if (isQuestionOpen) return { type: 'reveal', label: messages[closingLabel(projectorState)] };
+    if (projectorState?.button) return { type: 'next', label: plainText(projectorState.language, projectorState.button) };
+    return { type: 'next', label: messages.advance[projectorState?.forwardAction ?? 'next'] };
+  }
+  const primary = primaryAction();
   return (
     <>
       {projectorState !== undefined && question !== undefined && projectorState.rounds.length > 0 && (
@@ -59,17 +66,8 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
       )}
       {projectorState?.isBlank && <BlankScreen onClick={() => controller.execute({ type: 'blank' })} />}
       <section className={styles.controls} aria-label={messages.title} data-has-notes={hasNotes}>
-        <Button
-          kind="primary"
-          onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
-        >
-          {projectorState?.isAway
-            ? messages.backToLesson
-            : isQuestionOpen
-              ? messages[closingLabel(projectorState)]
-              : projectorState?.button
-                ? plainText(projectorState.language, projectorState.button)
-                : messages.advance[projectorState?.forwardAction ?? 'next']}
+        <Button kind="primary" onClick={() => controller.execute({ type: primary.type })}>
+          {primary.label}
         </Button>
         <Button onClick={() => openNotes(classRecord.read()?.name ?? '')}>{messages.notes}</Button>
         {isQuestionOpen && !hasNotes && <VoteEntry controller={controller} question={question} />}

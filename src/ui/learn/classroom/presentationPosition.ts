@@ -28,7 +28,9 @@ export function positionInRun(
   const position = marks.filter(({ at }) => at <= run.playhead()).length;
   const next = marks[position];
   // After the last annotation there is nothing to skip to, so the button plays or pauses.
-  const forwardAction = isPlaying ? (next === undefined ? 'pause' : 'skip') : next === undefined ? 'play' : 'next';
+  const toggleAction = isPlaying ? 'pause' : 'play';
+  const advanceAction = isPlaying ? 'skip' : 'next';
+  const forwardAction = next === undefined ? toggleAction : advanceAction;
   const question = current.find((mark) => mark.type === 'question');
   const isAnswered = question !== undefined && isRevealed(question, answered);
   return { current, isPlaying, forwardAction, next, nextLesson: undefined, position, total: marks.length, isAnswered };

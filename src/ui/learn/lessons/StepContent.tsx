@@ -17,7 +17,6 @@ import { useLessonState } from './useLessonPlayer.ts';
 
 /** @param isBrief only the tasks of a lesson that has handed its cluster over */
 export function StepContent({ isBrief }: { readonly isBrief: boolean }) {
-  const messages = useMessages().lessons;
   const current = useLessonState();
   const form = useTextForm();
   const view = usePageState((page) => page.lessonView);
@@ -29,19 +28,19 @@ export function StepContent({ isBrief }: { readonly isBrief: boolean }) {
       data-short={view?.hasShortCaptions || undefined}
       data-long={view?.isLongStep || undefined}
     >
-      {isHandedOver(current) ? (
-        <LessonEnd current={current} isBrief={isBrief} />
-      ) : current.where === 'branch' ? (
-        <p className={styles.note}>{messages.experimenting}</p>
-      ) : current.where === 'between' ? (
-        <EarlierText current={current} />
-      ) : (
-        current.where === 'step' && <Step current={current} />
-      )}
+      <StepBody current={current} isBrief={isBrief} />
       <SkipToExplanation current={current} />
       {current.at === 0 && isInScene(current) && !current.isTakenOver && <ContinueOffer current={current} />}
     </div>
   );
+}
+
+function StepBody({ current, isBrief }: { readonly current: LessonState; readonly isBrief: boolean }) {
+  const messages = useMessages().lessons;
+  if (isHandedOver(current)) return <LessonEnd current={current} isBrief={isBrief} />;
+  if (current.where === 'branch') return <p className={styles.note}>{messages.experimenting}</p>;
+  if (current.where === 'between') return <EarlierText current={current} />;
+  return current.where === 'step' && <Step current={current} />;
 }
 
 /** While the lesson plays on, the last sentence stays. Before the first stop, the lesson's title takes its place. */

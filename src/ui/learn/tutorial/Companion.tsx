@@ -170,9 +170,16 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
     if (button.current && isFocusFree(button.current.ownerDocument)) button.current.focus({ preventScroll: true });
   }, []);
   const line = isBusy ? undefined : lines[enteredCount];
-  const needed = exhibit ? 'open' : line ? 'run' : !isPlaying ? 'play' : hasResult ? 'done' : 'wait';
+  function neededAction(): 'open' | 'run' | 'play' | 'done' | 'wait' {
+    if (exhibit) return 'open';
+    if (line) return 'run';
+    if (!isPlaying) return 'play';
+    return hasResult ? 'done' : 'wait';
+  }
+  const needed = neededAction();
   const fastForward = useFastForward(needed === 'wait');
-  const action = fastForward === undefined ? needed : needed === 'wait' ? 'skip' : 'wait';
+  const fastForwardAction = needed === 'wait' ? 'skip' : 'wait';
+  const action = fastForward === undefined ? needed : fastForwardAction;
   const labels = { ...messages.actions, run: messages.run(enteredCount + 1, lines.length), done: doneLabel };
   function perform(): void {
     if (action === 'done') onDone();

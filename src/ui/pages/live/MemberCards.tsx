@@ -26,10 +26,9 @@ export function MemberCards({ live }: LiveClusterProps) {
 
 function MemberCard({ member }: { readonly member: MemberStatus }) {
   const messages = useMessages().live.member;
-  const { id, name, status, isLearner, lag, errorText } = member;
+  const { id, name, status, lag, errorText } = member;
   const isLeader = status?.leader === id;
-  const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
-  const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : isLeader ? 'leads' : isLearner ? 'learner' : 'follows';
+  const role = roleOf(member);
   const summary = {
     name,
     health: status === undefined ? 'stopped' : 'up',
@@ -64,4 +63,12 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
       {errorText !== '' && <p className={styles.error}>{errorText}</p>}
     </li>
   );
+}
+
+function roleOf({ id, status, isLearner }: MemberStatus): 'silent' | 'alone' | 'leads' | 'learner' | 'follows' {
+  if (status === undefined) return 'silent';
+  const hasNoLeader = /^0*$/.test(status.leader);
+  if (hasNoLeader) return 'alone';
+  if (status.leader === id) return 'leads';
+  return isLearner ? 'learner' : 'follows';
 }

@@ -106,8 +106,9 @@ export function Scrollback({ tab, names, until, label, scroll, children }: Scrol
     } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
       const selectable = shown.filter((line) => targetOf(line) !== undefined);
       const at = selectable.findIndex((line) => line.number === cursor);
-      const to = event.key === 'ArrowUp' ? (at < 0 ? selectable.length - 1 : at - 1) : at < 0 ? -1 : at + 1;
-      const line = selectable[to];
+      const above = at < 0 ? selectable.at(-1) : selectable[at - 1];
+      const below = at < 0 ? undefined : selectable[at + 1];
+      const line = event.key === 'ArrowUp' ? above : below;
       if (line === undefined) return;
       setCursor(line.number);
       selection.getState().hover(targetOf(line));

@@ -85,7 +85,9 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
   // A small headline has room for one of a tool's hint, the pending actions and the reason.
   const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
-  const reason = mode !== 'none' ? (isSmall ? chrome.modesByTouch : chrome.modes)[mode] : hasReason ? repeated + status.reason : '';
+  const toolHints = isSmall ? chrome.modesByTouch : chrome.modes;
+  const statusReason = hasReason ? repeated + status.reason : '';
+  const reason = mode === 'none' ? statusReason : toolHints[mode];
 
   // A box that is too full takes smaller type, in three steps.
   const overflowCount = useOverflowCount(box, JSON.stringify([status.statement, reason, pendingText, atLive]), 3);

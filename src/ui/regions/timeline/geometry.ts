@@ -108,8 +108,13 @@ export function ticksOf(plot: Plot, gap: number): { readonly times: readonly num
 
 /** Formats a tick in seconds with as many decimals as `step` needs: "12 s", "12.25 s". */
 export function tickText(time: number, step: number): string {
-  const digits = step >= 1_000_000 ? 0 : step >= 100_000 ? 1 : step >= 10_000 ? 2 : 3;
-  return `${(time / 1_000_000).toFixed(digits)} s`;
+  return `${(time / 1_000_000).toFixed(decimalsFor(step))} s`;
+}
+
+function decimalsFor(step: number): number {
+  if (step >= 1_000_000) return 0;
+  if (step >= 100_000) return 1;
+  return step >= 10_000 ? 2 : 3;
 }
 
 /** A label to be placed in the row above the lanes. */

@@ -104,8 +104,10 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
   const { quickActions = false } = useDrawn();
   const isReplaced = useHasQuestion() || isEditing || (isStarting && hasFailed);
   const hasActions = quickActions && !isReplaced && !hasFailed && (!isProjected || hasChallenge);
-  const sentences = isReplaced ? 'none' : !isAtStep || isStarting ? 'shown' : hasActions ? 'blank' : 'none';
-  return { sentences, hasActions, hasToast: !isProjected };
+  const parts = { hasActions, hasToast: !isProjected };
+  if (isReplaced) return { sentences: 'none', ...parts };
+  if (!isAtStep || isStarting) return { sentences: 'shown', ...parts };
+  return { sentences: hasActions ? 'blank' : 'none', ...parts };
 }
 
 const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined } as const;

@@ -79,7 +79,9 @@ function usePhoneGrid(): { readonly grid: PhoneGrid; readonly hasControls: boole
     usePageState(({ lessonView }) => lessonView?.phase === 'stop' || lessonView?.phase === 'playing') || isInCompanion;
   const hasControls = usePageState((page) => page.showsControls) || !isLessonShown;
   if (!isOnStage) return { grid: 'tab', hasControls };
-  return { grid: isTyping ? 'typing' : isLessonShown && isAtStop ? 'step' : hasTask ? 'task' : 'stage', hasControls };
+  if (isTyping) return { grid: 'typing', hasControls };
+  if (isLessonShown && isAtStop) return { grid: 'step', hasControls };
+  return { grid: hasTask ? 'task' : 'stage', hasControls };
 }
 
 interface StageTabProps {

@@ -131,11 +131,7 @@ export function lineFormat(line: SessionLine): keyof typeof FORMATS | undefined 
   if (line.kind === 'echo') return FORMATS.txn.test(line.text) ? 'txn' : undefined;
   if (line.kind !== 'stdout' && line.kind !== 'stderr') return undefined;
   if (FORMATS.json.test(line.text)) return 'json';
-  return line.kind === 'stderr'
-    ? undefined
-    : FORMATS.table.test(line.text)
-      ? 'table'
-      : FORMATS.help.test(line.text)
-        ? 'help'
-        : undefined;
+  if (line.kind === 'stderr') return undefined;
+  if (FORMATS.table.test(line.text)) return 'table';
+  return FORMATS.help.test(line.text) ? 'help' : undefined;
 }

@@ -50,23 +50,27 @@ export function InvariantsPanel() {
   const hasExceptions = excused.length > 0 || invariants.some(({ undecided }) => undecided > 0);
   const isUnsafe = hasUnsafeSwitch(run.scenario.unsafe);
   const groups = { raft: invariants.slice(0, RAFT_PROPERTIES), etcd: invariants.slice(RAFT_PROPERTIES) };
+  function summary() {
+    if (answer === undefined)
+      return (
+        <>
+          <b>{texts.notChecked}</b> {!differs && <QueryPending />}
+        </>
+      );
+    if (hasExceptions) return <b>{texts.holdExcept}</b>;
+    return (
+      <>
+        <b>{texts.allHold}</b> {isUnsafe ? texts.unsafeWhy : texts.allHoldWhy}
+      </>
+    );
+  }
   return (
     <Panel panel="invariants" note={answer && texts.upTo(formatClock(answer.time))}>
       <div className={shared.body}>
         {shown !== undefined ? (
           <ViolationView key={`${shown.violation.rule} ${shown.violation.time}`} first={shown} />
-        ) : answer === undefined ? (
-          <p className={styles.summary}>
-            <b>{texts.notChecked}</b> {!differs && <QueryPending />}
-          </p>
-        ) : hasExceptions ? (
-          <p className={styles.summary}>
-            <b>{texts.holdExcept}</b>
-          </p>
         ) : (
-          <p className={styles.summary}>
-            <b>{texts.allHold}</b> {isUnsafe ? texts.unsafeWhy : texts.allHoldWhy}
-          </p>
+          <p className={styles.summary}>{summary()}</p>
         )}
         {answer !== undefined && (
           <>

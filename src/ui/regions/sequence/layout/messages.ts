@@ -129,6 +129,13 @@ function addGlyph(sheet: LayoutContext, arrow: Arrow, deliveredGroups: ReadonlyS
   const isLabelledByGroup =
     ending === 'lost' && emphasis !== 'selected' && event.type === 'message' && deliveredGroups.has(groupOf(event));
   const texts = isLabelledByGroup ? [] : sheet.labels.event(event);
+  const textColour = isDetail && emphasis !== 'selected' ? palette.muted : palette.foreground;
+  function rank(): number {
+    if (emphasis === 'selected') return RANK.selected;
+    if (isDetail) return RANK.detail;
+    if (isLabelledByGroup) return RANK.commit;
+    return isClient ? RANK.major : RANK.message;
+  }
   sheet.labelRequests.push({
     texts: ending === 'lost' ? [...texts.map(sheet.labels.lost), sheet.labels.lost('')] : texts,
     anchors: offsets.flatMap((dy) => {
@@ -139,18 +146,9 @@ function addGlyph(sheet: LayoutContext, arrow: Arrow, deliveredGroups: ReadonlyS
         { x: labelPoint.x - gap, y, side: 'left', ...lane } as const,
       ];
     }),
-    colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.foreground,
+    colour: ending === 'lost' ? palette.fault : textColour,
     font: emphasis === 'selected' ? 'bold' : 'plain',
-    rank:
-      emphasis === 'selected'
-        ? RANK.selected
-        : isDetail
-          ? RANK.detail
-          : isLabelledByGroup
-            ? RANK.commit
-            : isClient
-              ? RANK.major
-              : RANK.message,
+    rank: rank(),
     group: event.type === 'message' && emphasis !== 'selected' ? `${groupOf(event)} ${ending === 'lost'}` : undefined,
     id: event.id,
   });

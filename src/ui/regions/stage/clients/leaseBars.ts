@@ -27,13 +27,18 @@ export function leaseBars(
   return leases.slice(0, MAX_BARS).map(({ id, key, ttl, left, isRestarted }, i, shown) => {
     const name = (namesKeys && key) || texts.name;
     const time = internals && left !== undefined ? describeTime(left, texts) : undefined;
-    const state = left === undefined ? texts.stopped : isRestarted ? texts.restarted : undefined;
-    const more = leases.length - shown.length;
+    function note(): string | undefined {
+      if (i < shown.length - 1) return undefined;
+      if (leases.length > shown.length) return texts.more(leases.length - shown.length);
+      if (!predictions) return undefined;
+      if (left === undefined) return texts.stopped;
+      return isRestarted ? texts.restarted : undefined;
+    }
     return {
       id,
       forms: time === undefined ? [name] : [`${name} ${time}`, `…${name.slice(-6)} ${time}`, time],
       share: time === undefined ? undefined : Math.min(1, Math.ceil(((left ?? 0) / ttl) * STEPS) / STEPS),
-      note: i < shown.length - 1 ? undefined : more > 0 ? texts.more(more) : predictions ? state : undefined,
+      note: note(),
     };
   });
 }

@@ -45,7 +45,11 @@ export function MemberRole({ view, layout, rim, span }: MemberPlaceProps & { rea
   const top = bottom - line;
   const raised = `translate(0 ${round(top + 1)}) scale(${Math.min(1, (line + 4) / crown.height)}) translate(0 ${round(layout.radius * 0.95)})`;
   const isOnFill = band && view.leaderMark !== 'stale';
-  const tone = view.isFaulty ? 'fault' : isOnFill ? 'crown' : word === '' ? 'quiet' : undefined;
+  function tone(): 'fault' | 'crown' | 'quiet' | undefined {
+    if (view.isFaulty) return 'fault';
+    if (isOnFill) return 'crown';
+    return word === '' ? 'quiet' : undefined;
+  }
   return (
     <>
       <AnimatedChange value={leads} keyframes={{ y: [-layout.radius * 0.6, 0], opacity: [0, 1] }}>
@@ -56,7 +60,7 @@ export function MemberRole({ view, layout, rim, span }: MemberPlaceProps & { rea
         )}
       </AnimatedChange>
       {text !== '' && (
-        <g className={styles.role} data-member-role data-tone={tone}>
+        <g className={styles.role} data-member-role data-tone={tone()}>
           {!band && <rect x={round(middle - width / 2)} y={round(top)} width={round(width)} height={line} rx={line / 2} />}
           <FittedText
             text={text}

@@ -26,11 +26,14 @@ export function entryStatus(frame: Frame, { term, index }: LogPosition): EntrySt
   const holders = entryHolders(frame, term, index);
   const has = (type: EntryHolder['holding']['type']) => holders.some(({ holding }) => holding.type === type);
   const fate = has('snapshot') ? 'committed' : finalFateOf(frame, term, index);
-  const heldState = fate === 'lost' ? 'doomed' : 'uncommitted';
-  const state = fate === 'committed' ? fate : has('log') ? heldState : has('other') ? 'overwritten' : 'gone';
+  function state(): EntryStatus['state'] {
+    if (fate === 'committed') return fate;
+    if (has('log')) return fate === 'lost' ? 'doomed' : 'uncommitted';
+    return has('other') ? 'overwritten' : 'gone';
+  }
   const isApplied = fate === 'committed' && frame.members.some(({ appliedIndex }) => appliedIndex >= index);
   const revision = isApplied ? revisionOfEntry(frame, term, index) : 0;
-  return { state, holders, isApplied, revision, call: entryText(frame.texts, term, index)?.call ?? 0 };
+  return { state: state(), holders, isApplied, revision, call: entryText(frame.texts, term, index)?.call ?? 0 };
 }
 
 /** The other terms with an entry at this index. The texts reach up to live, so some may lie after the playhead. */
