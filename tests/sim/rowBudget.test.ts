@@ -18,7 +18,8 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { createKernel, enqueue, memberOf, type QueuedDelivery, sortedInbox } from '../../src/sim/kernel/state.ts';
+import { enqueue, sortedInbox } from '../../src/sim/kernel/inbox.ts';
+import { createKernel, memberOf, type QueuedDelivery } from '../../src/sim/kernel/state.ts';
 
 const WORKLOAD: Action = { type: 'workload', rate: 100, reads: 50, keys: 10 };
 const DAY = 86_400 * SECOND;

@@ -7,8 +7,9 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
 import { encodeWorkloadRequest, isWorkloadCall } from '../run/workload.ts';
 import { hasEventBy, pushEvent, removeFirstEvent } from './eventQueue.ts';
+import { enqueue } from './inbox.ts';
 import { addRow } from './releaseRows.ts';
-import { CLIENT_SOURCE, type ClientNotification, enqueue, type Kernel, type KernelClient, memberOf } from './state.ts';
+import { CLIENT_SOURCE, type ClientNotification, type Kernel, type KernelClient, memberOf } from './state.ts';
 import { scheduleWorkloadCall } from './workload.ts';
 
 /** Isolation resets the client's connections: both ends notice after the client latency, and drop their open calls. */

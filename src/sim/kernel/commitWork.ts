@@ -8,11 +8,12 @@ import { noteChange, noteSync } from '../unsafe/crashDamage.ts';
 import { recordPhase } from './callPhases.ts';
 import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
+import { enqueue } from './inbox.ts';
 import { updateMembership } from './memberSlots.ts';
 import { sendMessage, sendPeer } from './messageTransport.ts';
 import { killProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { enqueue, type Kernel, type KernelMember, memberOf, type QueuedDelivery } from './state.ts';
+import { type Kernel, type KernelMember, memberOf, type QueuedDelivery } from './state.ts';
 import type { Work, WorkGenerator } from './workItems.ts';
 
 export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerator {

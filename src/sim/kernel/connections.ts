@@ -5,7 +5,8 @@ import { linkIndex, PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { TransportConnection } from './connectionState.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, notifyMember } from './state.ts';
+import { notifyMember } from './inbox.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember } from './state.ts';
 
 /** Recomputes every connection after a process or a link has changed, and queues the notifications. */
 export function settleConnections(kernel: Kernel, time: SimTime): void {

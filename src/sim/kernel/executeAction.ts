@@ -10,6 +10,7 @@ import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { loseUnsavedData } from '../unsafe/crashDamage.ts';
 import { applyClientEffects, setClientIsolated } from './clients.ts';
 import { sendPeerChanges, settleConnections } from './connections.ts';
+import { notifyMember, sortedInbox } from './inbox.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { applyMachineFault } from './machineFaults.ts';
 import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
@@ -17,7 +18,7 @@ import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts'
 import { addRow } from './releaseRows.ts';
 import { restoreCluster } from './restoreCluster.ts';
 import { startMember, wipeMember } from './startMember.ts';
-import { clientOf, type Kernel, type KernelMember, memberOf, notifyMember, sortedInbox } from './state.ts';
+import { clientOf, type Kernel, type KernelMember, memberOf } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 import { setWorkload } from './workload.ts';
 

@@ -6,9 +6,10 @@ import { messageCode, messageIndex } from '../run/classifyMessage.ts';
 import { canDuplicate, hasLink, type LinkMessageType, MAX_HELD_MESSAGES, rulesAfterDropNext } from '../run/messageFaults.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { asLost, MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row } from '../run/trace.ts';
+import { enqueue } from './inbox.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { addRow } from './releaseRows.ts';
-import { enqueue, type Kernel, MESSAGE_IDS_PER_MEMBER, memberOf, type OrderedRule, type QueuedDelivery } from './state.ts';
+import { type Kernel, MESSAGE_IDS_PER_MEMBER, memberOf, type OrderedRule, type QueuedDelivery } from './state.ts';
 
 /** Where and when a fault acts. `source` and `sequence` order its rows, and `order` is that of the user's action. */
 export interface FaultSite {

@@ -7,7 +7,8 @@ import { isActive } from '../environment/client/state.ts';
 import { linkIndex } from '../environment/linkTable.ts';
 import { lookaheadTable } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { type Kernel, type KernelClient, type KernelMember, sortedInbox } from './state.ts';
+import { sortedInbox } from './inbox.ts';
+import type { Kernel, KernelClient, KernelMember } from './state.ts';
 
 /** No other node can affect a node before its horizon. */
 export interface Horizons {

@@ -1,7 +1,8 @@
 /** Reports a lost snapshot to its sender, which would otherwise wait for its receipt forever. */
 import type { MemberId } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, memberOf, notifyMember, type QueuedDelivery } from './state.ts';
+import { notifyMember } from './inbox.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, memberOf, type QueuedDelivery } from './state.ts';
 
 /** If a lost message is a snapshot or its receipt, notifies the snapshot's sender after a timeout, as its transport would. */
 export function loseSnapshot(

@@ -2,7 +2,8 @@
 import { withMachineFault } from '../environment/machine.ts';
 import type { FaultOf } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { type Kernel, notifyMember } from './state.ts';
+import { notifyMember } from './inbox.ts';
+import type { Kernel } from './state.ts';
 
 /** After a resume (-1) and before all other input of the instant, so that a process never reads an outdated clock. */
 const SEQUENCE = -0.5;

@@ -6,7 +6,8 @@ import { canDuplicate, type MessageFault, rulesAfter, type SingleMessageFault } 
 import type { SimTime } from '../run/scenario.ts';
 import { MESSAGE_FAULT_CODE } from '../run/trace.ts';
 import { duplicate, type FaultSite, hold, reportFault, reportLoss, typeOf } from './faultyLinks.ts';
-import { enqueue, type Kernel, memberOf, type QueuedDelivery, sortedInbox } from './state.ts';
+import { enqueue, sortedInbox } from './inbox.ts';
+import { type Kernel, memberOf, type QueuedDelivery } from './state.ts';
 
 export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, order }: JournalEntry): void {
   const siteOf = (from: number, to: number): FaultSite => {

@@ -9,19 +9,10 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { notifyClient } from './clients.ts';
 import { sendUnderRules } from './faultyLinks.ts';
+import { enqueue, notifyMember, sortedInbox } from './inbox.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { addRow } from './releaseRows.ts';
-import {
-  ADDRESS_SOURCE,
-  enqueue,
-  type Kernel,
-  type KernelMember,
-  MESSAGE_IDS_PER_MEMBER,
-  memberOf,
-  notifyMember,
-  type QueuedDelivery,
-  sortedInbox,
-} from './state.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, MESSAGE_IDS_PER_MEMBER, memberOf, type QueuedDelivery } from './state.ts';
 
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
 const NO_INCARNATION = -1;

@@ -9,7 +9,8 @@ import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { notifyClient } from './clients.ts';
 import { compareOrder, filterEvents } from './eventQueue.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, type QueuedDelivery, sortedInbox } from './state.ts';
+import { sortedInbox } from './inbox.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, type QueuedDelivery } from './state.ts';
 import type { Work } from './workItems.ts';
 
 export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Extract<Work, { type: 'boot' }> {

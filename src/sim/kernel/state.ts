@@ -34,7 +34,7 @@ import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import type { RunningWorkload } from '../run/workload.ts';
 import { type KernelRules, rulesOf } from '../unsafe/brokenRules.ts';
 import type { SentPeerChange, TransportConnection } from './connectionState.ts';
-import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts';
+import { createEventQueue, type EventQueue } from './eventQueue.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
 export type EntryRecord = Omit<EntryNote, 'requestId'> & {
@@ -358,44 +358,4 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
     sent: 0,
     addressSequence: 0,
   };
-}
-
-/**
- * An insertion that would move more entries is left to one sort, or a round in which messages multiply would take quadratic time.
- */
-const MAX_MOVED_ENTRIES = 32;
-
-export function enqueue(member: KernelMember, queued: QueuedDelivery): void {
-  const { inbox } = member;
-  let at = inbox.length;
-  if (at > MAX_MOVED_ENTRIES && compareOrder(inbox[at - 1 - MAX_MOVED_ENTRIES] as QueuedDelivery, queued) > 0)
-    member.isInboxSorted = false; // in range
-  if (member.isInboxSorted)
-    for (; at > 0 && compareOrder(inbox[at - 1] as QueuedDelivery, queued) > 0; at--) inbox[at] = inbox[at - 1] as QueuedDelivery; // in range
-  inbox[at] = queued;
-}
-
-/** The member's inbox, in the order of delivery. */
-export function sortedInbox(member: KernelMember): QueuedDelivery[] {
-  if (!member.isInboxSorted) member.inbox.sort(compareOrder);
-  member.isInboxSorted = true;
-  return member.inbox;
-}
-
-/** Queues an input that comes from the simulation itself, not from a member or a client. */
-export function notifyMember(
-  member: KernelMember,
-  {
-    time,
-    source,
-    sequence,
-    input,
-    connection,
-  }: Pick<QueuedDelivery, 'time' | 'source' | 'sequence' | 'input'> & {
-    readonly connection?: QueuedDelivery['connection'] | undefined;
-  },
-): void {
-  const { incarnation } = member;
-  const connectionField = connection === undefined ? {} : { connection };
-  enqueue(member, { time, source, sequence, input, incarnation, from: 0, client: 0, attempt: 0, ref: 0, ...connectionField });
 }
