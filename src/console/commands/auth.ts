@@ -7,17 +7,8 @@ import { describeRole } from '../print/print.ts';
 import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { callAndDisplay } from './callAndDisplay.ts';
-import {
-  askPassword,
-  type CommandContext,
-  callOrExit,
-  commandTimeout,
-  display,
-  EXIT,
-  exitForError,
-  exitWithUsage,
-  openClient,
-} from './commandHelpers.ts';
+import { askPassword, openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, EXIT, exitForError, exitWithUsage } from './commandHelpers.ts';
 
 /** `auth enable`: creates and grants the root role if it is missing. */
 export function* authEnable(context: CommandContext): Steps<ExitCode> {

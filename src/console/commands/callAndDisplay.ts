@@ -2,7 +2,8 @@
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
 import type { PrintedResponse } from '../print/printable.ts';
 import type { ExitCode, Steps } from '../program/effects.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, openClient } from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display } from './commandHelpers.ts';
 
 type PrintedRequest = Extract<UnaryRequest, { type: PrintedResponse['type'] }>;
 

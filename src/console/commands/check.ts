@@ -21,17 +21,15 @@ import {
   type Steps,
 } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
+import { dialTimeoutOf, logInOrExit, openClient } from './clientSetup.ts';
 import {
   type ClientConfig,
   type CommandContext,
   callOrExit,
-  dialTimeoutOf,
   EXIT,
   exitForError,
   exitWithError,
   exitWithUsage,
-  logInOrExit,
-  openClient,
 } from './commandHelpers.ts';
 
 const SECOND = 1_000_000;

@@ -4,7 +4,8 @@ import { COMPACTION } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt, toSafeInteger } from '../parse/goText.ts';
 import { type ExitCode, print, type Steps } from '../program/effects.ts';
-import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage } from './commandHelpers.ts';
 
 /** `compaction [--physical] REVISION`. The output is the same for every writer. */
 export function* compaction(context: CommandContext): Steps<ExitCode> {

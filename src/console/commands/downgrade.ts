@@ -2,7 +2,8 @@
 import { utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { DowngradeRequest } from '../../engine/server/api/index.ts';
 import type { ExitCode, Steps } from '../program/effects.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage } from './commandHelpers.ts';
 
 /** `downgrade validate TARGET_VERSION`. */
 export function downgradeValidate(context: CommandContext): Steps<ExitCode> {

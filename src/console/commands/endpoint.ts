@@ -9,17 +9,15 @@ import type { EndpointHealth, EndpointResponse } from '../print/printable.ts';
 import { rangeRequest } from '../program/defaultRequests.ts';
 import { callWithin, type ExitCode, emitHint, now, print, printError, runConcurrently, type Steps } from '../program/effects.ts';
 import { isUnsimulatedPort } from '../program/endpointAddress.ts';
+import { configureClient, logIn, logInOrExit } from './clientSetup.ts';
 import {
   type ClientConfig,
   type CommandContext,
   commandTimeout,
-  configureClient,
   displayText,
   EXIT,
   emitErrorHint,
   exitWithError,
-  logIn,
-  logInOrExit,
 } from './commandHelpers.ts';
 
 type CheckedHealth = EndpointHealth & { readonly failedRead?: { readonly client: ClientConfig; readonly error: ApiError } };

@@ -6,16 +6,8 @@ import { bigFlag, boolFlag, intFlag, textFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { type ExitCode, emitHint, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import {
-  type CommandContext,
-  callOrExit,
-  commandTimeout,
-  display,
-  EXIT,
-  exitWithError,
-  exitWithUsage,
-  openClient,
-} from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, EXIT, exitWithError, exitWithUsage } from './commandHelpers.ts';
 import { hintForEmptyResult } from './emptyResultHint.ts';
 
 const ORDERS: Readonly<Record<string, SortOrder>> = { '': 'none', ASCEND: 'ascend', DESCEND: 'descend' };

@@ -7,6 +7,7 @@ import { boolFlag, durationFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
 import { callWithin, type ExitCode, emitHint, now, print, type Steps } from '../program/effects.ts';
 import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeepAlive.ts';
+import { openClient } from './clientSetup.ts';
 import {
   type ClientConfig,
   type CommandContext,
@@ -16,7 +17,6 @@ import {
   exitForError,
   exitWithError,
   exitWithUsage,
-  openClient,
 } from './commandHelpers.ts';
 import { exitWithoutId } from './invalidId.ts';
 

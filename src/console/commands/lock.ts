@@ -43,6 +43,7 @@ import {
   runChildProgram,
 } from '../program/leaseKeepAlive.ts';
 import { execute } from './builtInPrograms.ts';
+import { openClient } from './clientSetup.ts';
 import {
   type ClientConfig,
   type CommandContext,
@@ -51,7 +52,6 @@ import {
   exitForError,
   exitWithError,
   exitWithUsage,
-  openClient,
   timestamp,
 } from './commandHelpers.ts';
 

@@ -9,20 +9,17 @@ import { quoteWord } from '../parse/tokenize.ts';
 import { wireError } from '../program/clientRetryWarnings.ts';
 import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/effects.ts';
 import { callAndDisplay } from './callAndDisplay.ts';
+import { configureClient, dialTimeoutOf, logInOrExit, openClient } from './clientSetup.ts';
 import {
   type CommandContext,
   callOrExit,
   commandTimeout,
-  configureClient,
-  dialTimeoutOf,
   display,
   EXIT,
   emitErrorHint,
   exitForError,
   exitWithError,
   exitWithUsage,
-  logInOrExit,
-  openClient,
   timestamp,
 } from './commandHelpers.ts';
 import { clientPerEndpoint, endpointsOf, forRound } from './endpoint.ts';

@@ -21,19 +21,8 @@ import {
   type Steps,
 } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import {
-  type ClientConfig,
-  type CommandContext,
-  dialTimeoutOf,
-  EXIT,
-  exitForError,
-  exitWithError,
-  exitWithUsage,
-  logInOrExit,
-  openClient,
-  readLogin,
-  resolveTls,
-} from './commandHelpers.ts';
+import { dialTimeoutOf, logInOrExit, openClient, readLogin, resolveTls } from './clientSetup.ts';
+import { type ClientConfig, type CommandContext, EXIT, exitForError, exitWithError, exitWithUsage } from './commandHelpers.ts';
 
 /** Keys per page of the initial copy. */
 const BATCH = 1000;

@@ -5,16 +5,8 @@ import { GET, MEMBER_ADD, MEMBER_LIST, MEMBER_UPDATE } from '../parse/commandTab
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoUint } from '../parse/goText.ts';
 import { type ExitCode, emitHint, print, type ResponseTo, type Steps } from '../program/effects.ts';
-import {
-  type CommandContext,
-  callOrExit,
-  commandTimeout,
-  display,
-  EXIT,
-  exitWithError,
-  exitWithUsage,
-  openClient,
-} from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, EXIT, exitWithError, exitWithUsage } from './commandHelpers.ts';
 import { exitWithoutId } from './invalidId.ts';
 
 /** `member list`; arguments are ignored. */

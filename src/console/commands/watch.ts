@@ -18,6 +18,7 @@ import {
 import { keyRange } from '../program/keyRange.ts';
 import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeepAlive.ts';
 import { execute } from './builtInPrograms.ts';
+import { openClient } from './clientSetup.ts';
 import {
   type ClientConfig,
   type CommandContext,
@@ -26,7 +27,6 @@ import {
   emitErrorHint,
   exitWithError,
   exitWithUsage,
-  openClient,
 } from './commandHelpers.ts';
 import { splitWords } from './txnParser.ts';
 
