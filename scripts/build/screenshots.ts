@@ -59,7 +59,6 @@ const SCENES: Readonly<Record<string, Scene>> = {
     async play(page) {
       await advance(page, 600);
       await type(page, 'put color blue');
-      await page.keyboard.press('Escape');
       await advance(page, 20);
       await numberRegions(page, {
         topbar: 0.72,
@@ -67,7 +66,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
         stage: 0.96,
         log: 0.91,
         changes: 0.92,
-        prompt: 0.7,
+        prompt: 0.5,
         timeline: 0.35,
       });
     },
@@ -98,7 +97,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
       // The Partition button would leave a hint under the menu.
       await type(page, 'fault partition 4,5');
       await advance(page, 3_000);
-      await page.click('[data-stage-member="2"]');
+      await page.click('[data-stage-member="3"]');
       await page.waitForSelector('[role="menu"]');
     },
   },
@@ -171,10 +170,13 @@ const SCENES: Readonly<Record<string, Scene>> = {
     },
   },
   lecture: {
-    query: '?scene=figure7',
+    query: '?preset=paper&seed=1',
     settings: { hall: true },
     async play(page) {
-      await page.waitForSelector('[data-region="sceneTask"]');
+      await page.click('[data-menu="teach"] > button');
+      await page.getByText(/Figure 2 \(Rules\)|图 2（规则）/).click();
+      await page.waitForSelector('section[data-panel="rules"]');
+      await evaluate(page, `while (!(${HAS_CANDIDATE})) await run.goToStep('next')`);
     },
   },
   class: {
@@ -248,7 +250,7 @@ async function type(page: Page, line: string): Promise<void> {
 }
 
 /**
- * Draws the numbers that the guides' table of regions refers to.
+ * Draws the numbers that the guides' list of regions refers to.
  * @param regions each with its number's position across its width, 0 to 1
  */
 async function numberRegions(page: Page, regions: Readonly<Record<string, number>>): Promise<void> {
