@@ -42,10 +42,10 @@ import {
 } from './harness.ts';
 import { act, at, cluster, cut, deliver, heal, isolate, type Network, network, roles, terms } from './network.ts';
 
-const FOLLOWER = 'StateFollower';
-const PRE_CANDIDATE = 'StatePreCandidate';
-const CANDIDATE = 'StateCandidate';
-const LEADER = 'StateLeader';
+const FOLLOWER = 'StateFollower' as const;
+const PRE_CANDIDATE = 'StatePreCandidate' as const;
+const CANDIDATE = 'StateCandidate' as const;
+const LEADER = 'StateLeader' as const;
 const PRE_VOTE = { config: { preVote: true } };
 const CHECK_QUORUM = { config: { checkQuorum: true } };
 const BOTH = { config: { preVote: true, checkQuorum: true } };
