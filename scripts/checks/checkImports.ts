@@ -3,7 +3,7 @@
  * and folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct
  * names, long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses
  * browser storage, only `ui/session` replaces the run, only layouts know the window (scripts/checks/ownBox.ts), and no style sheet
- * uses `:has()`. Prints each violation as `file:line reason`, then a count.
+ * uses `:has()`. It also applies scripts/checks/readability.ts. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -16,6 +16,7 @@ import { findCycles } from './cycles.ts';
 import { importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { checkOwnBox } from './ownBox.ts';
+import { findWideComments, readabilityError } from './readability.ts';
 import { isNode, type Node, parse, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
 import { uiImportError } from './uiFolders.ts';
@@ -34,6 +35,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...checkCitations(root),
     ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findHasSelectors(file, text) : [])),
     ...[...texts].flatMap(([file, text]) => checkLength(file, text)),
+    ...[...texts].flatMap(([file, text]) => findWideComments(file, text)),
     ...checkOwnBox(texts),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
@@ -110,10 +112,11 @@ function readSource(file: string, text: string): Source {
   walk(program, (node, parent, field) => {
     const edge = importEdgeOf(file, node);
     if (edge !== undefined) imports.push({ ...edge, line: lineAt(node.start) });
-    const why = isDefaultExport(node)
-      ? 'has a default export: use named exports'
-      : (rawColumnOf(node, parent, field, file) ??
-        (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file)));
+    const why =
+      defaultExportError(node) ??
+      readabilityError(node) ??
+      rawColumnOf(node, parent, field, file) ??
+      (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file));
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   const exportedTypes = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(({ 1: name = '', index }) => ({
@@ -136,9 +139,9 @@ function checkLength(file: string, text: string): Violation[] {
   return [{ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' }];
 }
 
-function isDefaultExport(node: Node): boolean {
-  if (node.type === 'ExportDefaultDeclaration') return true;
-  return node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
+function defaultExportError(node: Node): string | undefined {
+  const isNamedDefault = node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
+  return isNamedDefault || node.type === 'ExportDefaultDeclaration' ? 'has a default export: use named exports' : undefined;
 }
 
 function ownedNameError(node: Node, parent: Node | undefined, field: string, file: string): string | undefined {

@@ -15,9 +15,10 @@ export interface Reference {
   readonly specifier: string;
 }
 
-/** A comment's text and start offset. */
+/** A comment's text and offsets. */
 export interface Comment {
   readonly start: number;
+  readonly end: number;
   readonly value: string;
 }
 

@@ -95,7 +95,8 @@ function Rows() {
             aria-label={changes.goTo}
             aria-activedescendant={active && prefix + active.id}
             onKeyDown={onKeyDown}
-            onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))} // a click's target is an element
+            // The target of a click is always an element.
+            onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))}
           >
             <RowBlocks rows={rows} activeId={active?.id} scroller={box}>
               {(row, index) => (
