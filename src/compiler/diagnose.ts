@@ -203,11 +203,11 @@ function columnsFor({ text, indent, column }: Line, outline: readonly Line[]): R
   if (/^ *[-.]+$/.test(text)) return new Set();
   const [previous] = outline;
   const isItem = column > indent;
-  const columns = isItem
-    ? outline.filter((line) => line.column > line.indent).map((line) => line.indent)
-    : /^ *[\w<]+:/.test(text)
-      ? [0, ...outline.flatMap((line) => (/^[ -]*[\w<]+:/.test(line.text) ? line.column : []))]
-      : [previous?.indent ?? 0, (previous?.column ?? 0) + 2];
+  const isKey = /^ *[\w<]+:/.test(text);
+  let columns: number[];
+  if (isItem) columns = outline.filter((line) => line.column > line.indent).map((line) => line.indent);
+  else if (isKey) columns = [0, ...outline.flatMap((line) => (/^[ -]*[\w<]+:/.test(line.text) ? line.column : []))];
+  else columns = [previous?.indent ?? 0, (previous?.column ?? 0) + 2];
   if (opensBlock(previous)) columns.push(...[2, 0, 4].map((step) => previous.column + step));
   return new Set(columns.filter((each) => each !== indent));
 }

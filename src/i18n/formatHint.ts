@@ -118,13 +118,15 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       const name = `n${(hint.code === 'notHere' && hint.member) || 1}`;
       return hints.shownBy[hint.shownBy ?? 'host'](messages.panels.names.memberLog, name, all);
     }
-    case 'faultInstead':
+    case 'faultInstead': {
+      const place = /^(?:kubectl|oc)$/.test(hint.name) ? 'pod' : 'host';
+      const reason = hints.faultReason[hint.name === 'etcd' ? 'startLine' : place];
       return hints.faultInstead(
         hint.lines.map((line) => propose(`fault ${line}`)),
-        (hint.absent === undefined ? '' : hints.noSuchMember(hint.absent)) +
-          hints.faultReason[hint.name === 'etcd' ? 'startLine' : /^(?:kubectl|oc)$/.test(hint.name) ? 'pod' : 'host'],
+        (hint.absent === undefined ? '' : hints.noSuchMember(hint.absent)) + reason,
         hint.lines.some((line) => /\bN\b/.test(line)),
       );
+    }
     case 'ignoredContainer':
       return hints.ignoredContainer(hint.member);
     case 'ignoredFlags':

@@ -19,6 +19,8 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 
 function widthOf(text: string): number {
   let width = 0;
-  for (const { segment } of GRAPHEMES.segment(text)) width += INVISIBLE.test(segment) ? 0 : WIDE.test(segment) ? 2 : 1;
+  for (const { segment } of GRAPHEMES.segment(text)) {
+    if (!INVISIBLE.test(segment)) width += WIDE.test(segment) ? 2 : 1;
+  }
   return width;
 }

@@ -60,7 +60,8 @@ function fileAt(path: string): Input {
       return readFileSync(path);
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException; // readFileSync throws nothing else
-      throw new Error(code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'it is a folder' : message);
+      if (code === 'ENOENT') throw new Error('no such file');
+      throw new Error(code === 'EISDIR' ? 'it is a folder' : message);
     }
   }
   return { name: path, size: statsOf(path)?.size, read };

@@ -46,13 +46,11 @@ function describeError(error: SettingError, text: string): string {
   if (error.code === 'ratio') return error.message;
   if (error.code === 'logs') return `--${error.flag} leaves out a member that has a preset log`;
   const { domain } = error;
-  const expected =
-    domain.kind === 'boolean'
-      ? 'true or false'
-      : domain.kind === 'choice'
-        ? `one of ${domain.choices.join(', ')}`
-        : `${domain.kind === 'integer' ? 'an integer' : 'a number with at most 3 decimals'} from ${domain.min} to ${domain.max}`;
-  return `--${error.flag} is ${expected}, not "${text}"`;
+  const expecting = (expected: string) => `--${error.flag} is ${expected}, not "${text}"`;
+  if (domain.kind === 'boolean') return expecting('true or false');
+  if (domain.kind === 'choice') return expecting(`one of ${domain.choices.join(', ')}`);
+  const kind = domain.kind === 'integer' ? 'an integer' : 'a number with at most 3 decimals';
+  return expecting(`${kind} from ${domain.min} to ${domain.max}`);
 }
 
 /** Throws {@link UsageError}. */

@@ -274,12 +274,8 @@ class Player {
   #fault(targets: readonly number[] | 'leader' | 'followers', verb: FaultVerb): void {
     this.#lookAround();
     const leader = this.head.endpoints.indexOf(this.#variables.get('leaderEp') ?? '');
-    const indexes =
-      targets === 'leader'
-        ? [leader]
-        : targets === 'followers'
-          ? this.head.members.map((_, i) => i).filter((i) => i !== leader)
-          : targets;
+    const byRole = { leader: [leader], followers: this.head.members.map((_, i) => i).filter((i) => i !== leader) };
+    const indexes = typeof targets === 'string' ? byRole[targets] : targets;
     for (const index of indexes) {
       if (index < 0) continue; // there has never been a leader
       const member = index + 1;

@@ -117,7 +117,8 @@ export function syncWatchers(kv: Kv): number {
     // A watcher that starts in the future can be unsynced by a snapshot. It must keep its start, or it would get earlier events.
     watcher.minRevision = batch?.moreRevision ?? Math.max(kv.revision + 1, watcher.minRevision);
     const wasSent = batch === undefined || send(kv, watcher, batch.versions, kv.revision);
-    enterState(watchers, watcher, !wasSent ? 'victim' : batch?.moreRevision !== undefined ? 'unsynced' : 'synced');
+    const stateIfSent = batch?.moreRevision === undefined ? 'synced' : 'unsynced';
+    enterState(watchers, watcher, wasSent ? stateIfSent : 'victim');
   }
   return watchers.unsynced.size;
 }

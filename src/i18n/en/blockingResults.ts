@@ -75,8 +75,9 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
       const { previous, waiters, isUnaware } = status;
       const [first, second] = waiters;
       const queue = first && (second ? `${waiters.length} others wait.` : `${ownerName(first, client, 'start')} waits.`);
+      const holding = isLock ? 'holds the lock' : 'elected';
       return [
-        isUnaware ? 'not told yet' : isLock ? 'holds the lock' : 'elected',
+        isUnaware ? 'not told yet' : holding,
         `${subject} ${holds} ${target}${isUnaware ? ', but does not know yet' : ''}.`,
         previous === undefined ? (queue ?? '') : describeHandOver(previous, isLock, client),
       ];
@@ -92,8 +93,9 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
           : ['resigned', `${subject} resigned from ${target}.`, next];
       }
       const lost = !isLock ? 'is out of' : wasHolder ? 'lost' : 'lost its place in line for';
+      const holderLoss = isUnaware ? 'lost it, unaware' : 'lost it';
       return [
-        !wasHolder ? 'lost its place' : isUnaware ? 'lost it, unaware' : 'lost it',
+        wasHolder ? holderLoss : 'lost its place',
         `${subject} ${lost} ${target}${isUnaware ? ', unaware' : ''}.`,
         `Its ${LOSSES[cause]} (entry ${index}). ${next}`.trim(),
       ];

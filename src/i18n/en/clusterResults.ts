@@ -74,26 +74,20 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
     return [`${passed} of ${reports.length} ${adjective}`, `${some} ${passed === 1 ? 'was' : 'were'} ${adjective}.`, detail(note)];
   };
   if (typed === 'defrag') return state('defragmented', passed > 0 ? 'It shrinks a member’s own file, and changes no key.' : '');
-  if (typed === 'endpoint health')
-    return state(
-      'healthy',
-      passed > 0
-        ? 'A healthy member reached a leader with a majority, so the cluster worked.'
-        : silent.length > 0
-          ? 'To pass, a member must reach a leader that has a majority.'
-          : '',
-    );
+  if (typed === 'endpoint health') {
+    if (passed > 0) return state('healthy', 'A healthy member reached a leader with a majority, so the cluster worked.');
+    return state('healthy', silent.length > 0 ? 'To pass, a member must reach a leader that has a majority.' : '');
+  }
   if (typed === 'move-leader')
     return ['failed', 'The leader did not change: move-leader must ask the leader.', `It asked ${list(all)}.`];
   const short = `${passed} of ${reports.length} answered`;
   if (passed === 0) return [short, `“${typed}” failed.`, detail()];
-  const leading =
-    leaders.length > 0
-      ? listWithVerb(leaders, 'said it led', 'each said they led')
-      : only === undefined
-        ? `none ${knowsLeader ? 'was the' : 'knew a'} leader`
-        : `it ${knowsLeader ? 'was not the' : 'knew no'} leader`;
-  const finding = typed === 'endpoint status' ? leading : hashes && HASHES[hashes];
+  function leading(): string {
+    if (leaders.length > 0) return listWithVerb(leaders, 'said it led', 'each said they led');
+    if (only === undefined) return knowsLeader ? 'none was the leader' : 'none knew a leader';
+    return knowsLeader ? 'it was not the leader' : 'it knew no leader';
+  }
+  const finding = typed === 'endpoint status' ? leading() : hashes && HASHES[hashes];
   return [
     short,
     `${only ?? some} answered${finding ? `; ${finding}` : ''}.`,

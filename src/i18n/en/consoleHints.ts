@@ -188,10 +188,12 @@ export const consoleHints = {
   /** `revision` 0 means the latest revision. */
   nothingFound: {
     all: (revision: number) => (revision === 0 ? 'The store is empty.' : `At revision ${revision} the store was empty.`),
-    key: (key: string, revision: number, existsNow: boolean | undefined) =>
-      revision === 0
-        ? `Key ${key} does not exist.`
-        : `${key} did not exist at revision ${revision}${existsNow === undefined ? '. Omit --rev to read the latest revision.' : existsNow ? ': it does now.' : ', and does not now.'}`,
+    key: (key: string, revision: number, existsNow: boolean | undefined) => {
+      if (revision === 0) return `Key ${key} does not exist.`;
+      const absence = `${key} did not exist at revision ${revision}`;
+      if (existsNow === undefined) return `${absence}. Omit --rev to read the latest revision.`;
+      return existsNow ? `${absence}: it does now.` : `${absence}, and does not now.`;
+    },
     prefix: (prefix: string, revision: number) =>
       revision === 0 ? `No key begins with ${prefix}.` : `At revision ${revision} no key began with ${prefix}.`,
     from: (key: string, revision: number) =>

@@ -23,13 +23,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     }
     case 'waitsForSync': {
       const { members, syncTime, others } = reason;
-      const kind =
-        syncTime === undefined
-          ? `a slow ${fsync}`
-          : Number.isFinite(syncTime)
-            ? `a slow ${fsync} (${durationText(syncTime)})`
-            : `a stalled ${fsync}`;
-      const waits = `${listWithVerb(members, 'waits', 'wait')} for ${kind}`;
+      const waits = `${listWithVerb(members, 'waits', 'wait')} for ${describeSync(fsync, syncTime)}`;
       if (others.length > 0) return `${waits}; ${faultClause(others)}.`;
       return `${waits}. Until it returns, etcd sends no Raft messages and applies nothing.`;
     }
@@ -170,6 +164,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     default:
       return unreachable(reason);
   }
+}
+
+function describeSync(fsync: string, syncTime: number | undefined): string {
+  if (syncTime === undefined) return `a slow ${fsync}`;
+  return Number.isFinite(syncTime) ? `a slow ${fsync} (${durationText(syncTime)})` : `a stalled ${fsync}`;
 }
 
 export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, isSimple = false): string {

@@ -236,12 +236,10 @@ export const lab = {
   watchCost: 'Watch what it costs',
   conflict: (name: string, replaced: string) => `${replaced} is now off, because ${name} changes the same rule.`,
   onPaperCluster: ' (on the Raft paper’s cluster)',
-  selected: (names: readonly string[]) =>
-    names.length === 0
-      ? 'No switch selected'
-      : names.length > 3
-        ? `${names.length} switches selected`
-        : `Selected: ${names.join(', ')}`,
+  selected: (names: readonly string[]) => {
+    if (names.length === 0) return 'No switch selected';
+    return names.length > 3 ? `${names.length} switches selected` : `Selected: ${names.join(', ')}`;
+  },
   start: 'Start a new cluster',
   switches,
 };

@@ -76,8 +76,11 @@ export const live = {
     noEvents: 'No events yet.',
     deleted: 'deleted',
     lost: (from: string) => `Connection lost at ${from}.`,
-    missed: (from: string, to: string, count: number) =>
-      `Disconnected from ${from} to ${to}. ${count === 0 ? 'No events were missed.' : count === 1 ? '1 missed event follows:' : `${count} missed events follow:`}`,
+    missed: (from: string, to: string, count: number) => {
+      const gap = `Disconnected from ${from} to ${to}.`;
+      if (count === 0) return `${gap} No events were missed.`;
+      return count === 1 ? `${gap} 1 missed event follows:` : `${gap} ${count} missed events follow:`;
+    },
     eventsCompacted: (revision: number) =>
       `Events before revision ${revision} were compacted in the meantime and cannot be delivered.`,
   },

@@ -53,12 +53,10 @@ export const logEditor = {
     `${canWin ? 'can win' : 'cannot win'}: ${votes} of ${members} votes`,
 
   safe: 'Which entries are safe?',
-  safeUpTo: (index: number) =>
-    index === 0
-      ? 'No entry is safe.'
-      : index === 1
-        ? 'The entry marked ✓ at index 1.'
-        : `The entries marked ✓, up to index ${index}.`,
+  safeUpTo: (index: number) => {
+    if (index === 0) return 'No entry is safe.';
+    return index === 1 ? 'The entry marked ✓ at index 1.' : `The entries marked ✓, up to index ${index}.`;
+  },
   safeMeaning:
     'An entry is safe if every possible future leader has it, assuming that all members restart now and no message is in flight. Safe is not the same as committed: the logs alone do not show what a leader has committed.',
   showLoss: (index: number, term: number) => `How index ${index} of term ${term} can be lost`,

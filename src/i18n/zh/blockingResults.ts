@@ -68,8 +68,9 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
       const { previous, waiters, isUnaware } = status;
       const [first, second] = waiters;
       const queue = first && (second ? `另有 ${waiters.length} 个客户端在等待。` : spaced`${ownerName(first, client)}在等待。`);
+      const holding = isLock ? '持有锁' : '已当选';
       return [
-        isUnaware ? '尚未收到通知' : isLock ? '持有锁' : '已当选',
+        isUnaware ? '尚未收到通知' : holding,
         spaced`${subject}${holds}${isUnaware ? '，但尚未收到通知' : ''}。`,
         previous === undefined ? (queue ?? '') : describeHandOver(previous, isLock, client),
       ];
@@ -84,8 +85,9 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
         return [released, spaced`${subject}${released}${target}。`, next];
       }
       const role = !wasHolder ? '的排队位置' : isLock ? '' : '的当选身份';
+      const holderLoss = isUnaware ? '已失效，未察觉' : '已失效';
       return [
-        !wasHolder ? '失去排队位置' : isUnaware ? '已失效，未察觉' : '已失效',
+        wasHolder ? holderLoss : '失去排队位置',
         spaced`${subject}已失去${target}${role}${isUnaware ? `，但${isPast ? '当时' : '自己'}还不知道` : ''}。`,
         spaced`${subject}${LOSSES[cause]}（条目 ${index}）。${next}`,
       ];

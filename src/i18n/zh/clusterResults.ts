@@ -40,16 +40,10 @@ function describeEndpoints({ typed, reports }: ResultOfType<'endpoints'>): Resul
   };
   if (typed === 'defrag')
     return state('完成碎片整理', '未完成碎片整理', passed > 0 ? '它只缩小节点自己的文件，不改变任何 key。' : '');
-  if (typed === 'endpoint health')
-    return state(
-      '健康',
-      '不健康',
-      passed > 0
-        ? '有节点健康，说明多数派仍在工作。'
-        : silent.length > 0
-          ? '节点要连上获得多数派支持的 Leader，才能通过检查。'
-          : '',
-    );
+  if (typed === 'endpoint health') {
+    const failureNote = silent.length > 0 ? '节点要连上获得多数派支持的 Leader，才能通过检查。' : '';
+    return state('健康', '不健康', passed > 0 ? '有节点健康，说明多数派仍在工作。' : failureNote);
+  }
   if (typed === 'move-leader') return ['失败', 'Leader 没有转移：move-leader 必须发给 Leader。', `这次发给了 ${all.join('、')}。`];
   const short = `${count}已响应`;
   if (passed === 0) return [short, `“${typed}”执行失败。`, detail()];

@@ -157,10 +157,12 @@ export const consoleHints: typeof english = {
   noSuchKey: (key) => `${key} 这个 key 不存在，此时 etcdctl 没有输出并正常退出。按前缀查询请加 --prefix。`,
   nothingFound: {
     all: (revision) => (revision === 0 ? '存储为空。' : `在 revision ${revision} 时存储为空。`),
-    key: (key, revision, isThereNow) =>
-      revision === 0
-        ? `${key} 这个 key 不存在。`
-        : `在 revision ${revision} 时，${key} 这个 key 不存在${isThereNow === undefined ? '。去掉 --rev 可读取最新值。' : isThereNow ? '，现在存在。' : '，现在也不存在。'}`,
+    key: (key, revision, existsNow) => {
+      if (revision === 0) return `${key} 这个 key 不存在。`;
+      const absence = `在 revision ${revision} 时，${key} 这个 key 不存在`;
+      if (existsNow === undefined) return `${absence}。去掉 --rev 可读取最新值。`;
+      return existsNow ? `${absence}，现在存在。` : `${absence}，现在也不存在。`;
+    },
     prefix: (prefix, revision) => `${revision === 0 ? '' : `在 revision ${revision} 时`}没有以 ${prefix} 开头的 key。`,
     from: (key, revision) => `${revision === 0 ? '' : `在 revision ${revision} 时`}从 ${key} 起没有 key。`,
     range: (key, end, revision) =>

@@ -127,7 +127,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'watchEvents': {
       const [first = 0, second] = news.clients;
       const subject = second === undefined ? spaced`${client(first)}的 watch` : `${news.clients.length} 个 watch`;
-      return `${subject} 收到${news.isLate ? ` ${news.count} 个延迟的事件` : news.count === 1 ? '这次变更' : ` ${news.count} 个事件`}。`;
+      if (news.isLate) return `${subject} 收到 ${news.count} 个延迟的事件。`;
+      return news.count === 1 ? `${subject} 收到这次变更。` : `${subject} 收到 ${news.count} 个事件。`;
     }
     case 'watchReplayed': {
       const share = news.older < news.count ? `其中 ${news.older} 个` : '';

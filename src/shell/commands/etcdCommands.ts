@@ -122,6 +122,7 @@ export async function runConsoleProgram(host: ShellHost, words: readonly string[
   const exit = await started.exit;
   detach();
   host.propagateInterrupt(started.program, exit);
-  const code = exit.code ?? (exit.signal === 'SIGINT' ? 130 : head === undefined ? 137 : 141);
+  const killedCode = head === undefined ? 137 : 141;
+  const code = exit.code ?? (exit.signal === 'SIGINT' ? 130 : killedCode);
   return { stdout: toText(captured.stdout), stderr: utf8Decode(captured.stderr), exitCode: code, stdoutKind: 'text' };
 }

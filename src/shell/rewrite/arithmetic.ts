@@ -206,12 +206,10 @@ function assigns(text: string): boolean {
 
 /** Prevents word splitting and pathname expansion. */
 function quoteParts({ parts }: WordNode): WordNode {
-  const quote = (part: Part): Part =>
-    part.type === 'Glob'
-      ? { type: 'SingleQuoted', value: part.pattern }
-      : /Quoted$/.test(part.type)
-        ? part
-        : { type: 'DoubleQuoted', parts: [part] };
+  const quote = (part: Part): Part => {
+    if (part.type === 'Glob') return { type: 'SingleQuoted', value: part.pattern };
+    return /Quoted$/.test(part.type) ? part : { type: 'DoubleQuoted', parts: [part] };
+  };
   return { type: 'Word', parts: parts.map(quote) };
 }
 

@@ -83,7 +83,7 @@ function forceStringComparisons(given: readonly string[]): readonly string[] {
     let edge = operator;
     for (let depth = 0; given[edge + step] !== undefined; edge += step) {
       const token = given[edge + step] ?? '';
-      depth += /^[([]$/.test(token) ? step : /^[)\]]$/.test(token) ? -step : 0;
+      depth += step * depthChange(token);
       if (depth < 0 || (depth === 0 && ENDS_OPERAND.test(token))) break;
     }
     return edge;
@@ -126,7 +126,7 @@ function rewriteSeparators(given: readonly string[]): string {
   const endOf = (from: number): number => {
     let end = from;
     for (let depth = 0; end < given.length && (depth > 0 || !/^[;}),\n#]/.test(given[end] ?? '')); end++)
-      depth += /^[([]$/.test(given[end] ?? '') ? 1 : /^[)\]]$/.test(given[end] ?? '') ? -1 : 0;
+      depth += depthChange(given[end] ?? '');
     return end;
   };
   // From the last token to the first, so that a separator is rewritten before it is moved.
@@ -156,4 +156,9 @@ function rewriteSeparators(given: readonly string[]): string {
     }
   }
   return tokens.join('');
+}
+
+function depthChange(token: string): number {
+  if (token === '(' || token === '[') return 1;
+  return token === ')' || token === ']' ? -1 : 0;
 }

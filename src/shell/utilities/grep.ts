@@ -41,7 +41,8 @@ export async function runGrep(name: string, args: readonly string[], run: RunOri
   // just-bash misreads `\?` and `\<`, so it gets the translation too, without the lookarounds that its engine lacks.
   const isPosix = syntax === 'basic' || syntax === 'extended';
   const selecting = isPosix ? ['-E', '-e', translated.join('\n').replace(/\(\?<?=\\w\)/g, '')] : ['-e', patterns.join('\n')];
-  const rest = [...(patterns.length > 0 ? selecting : has('f') ? ['-f', '/dev/null'] : []), '--', ...files];
+  const withoutPatterns = has('f') ? ['-f', '/dev/null'] : [];
+  const rest = [...(patterns.length > 0 ? selecting : withoutPatterns), '--', ...files];
   if (!has('o') || has('clLq')) return await run([...flags, ...rest]);
   if (has('ABC')) return unsupported(name, '-o with context lines');
 

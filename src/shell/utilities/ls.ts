@@ -114,7 +114,7 @@ class Listing {
 
   #rows(entries: readonly Entry[]): string {
     const names = entries.map(({ name, stat }) => {
-      const suffix = this.#has('F') || this.#has('p') ? (stat.isDirectory ? '/' : '') : '';
+      const suffix = (this.#has('F') || this.#has('p')) && stat.isDirectory ? '/' : '';
       return name + (suffix === '' && this.#has('F') && stat.isFile && (stat.mode & 0o111) !== 0 ? '*' : suffix);
     });
     if (this.#has('m')) return names.length === 0 ? '' : `${names.join(', ')}\n`;
@@ -137,7 +137,8 @@ class Listing {
 
 function modeOf({ mode, isDirectory, isSymbolicLink }: FsStat): string {
   const permissions = [...'rwxrwxrwx'].map((letter, at) => ((mode >> (8 - at)) & 1 ? letter : '-')).join('');
-  return (isDirectory ? 'd' : isSymbolicLink ? 'l' : '-') + permissions;
+  if (isDirectory) return `d${permissions}`;
+  return (isSymbolicLink ? 'l' : '-') + permissions;
 }
 
 function humanSize(size: number): string {

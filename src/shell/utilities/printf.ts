@@ -45,7 +45,8 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     const precision = givenPrecision === undefined ? -1 : size(givenPrecision);
     const operand = operands[next++] ?? '';
     if (operand === '--help' && /[sbqc]/.test(type)) {
-      const text = operand.slice(0, type === 'c' ? 1 : precision < 0 ? undefined : precision);
+      const maxLength = precision < 0 ? undefined : precision;
+      const text = operand.slice(0, type === 'c' ? 1 : maxLength);
       return flags.includes('-') || width < 0 ? text.padEnd(Math.abs(width)) : text.padStart(width);
     }
     const radix = RADIX[type];
@@ -58,8 +59,10 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     let digits = (value < 0n ? -value : value).toString(radix);
     if (isLongFloat) digits += precision === 0 ? '' : `.${'0'.repeat(precision < 0 ? 6 : precision)}`;
     else digits = precision === 0 && value === 0n ? '' : digits.padStart(precision, '0');
-    let prefix = value < 0n ? '-' : /[dif]/i.test(type) ? (/\+/.exec(flags) ?? / /.exec(flags) ?? [''])[0] : '';
-    if (flags.includes('#')) prefix += radix === 16 && value !== 0n ? '0x' : radix === 8 && !digits.startsWith('0') ? '0' : '';
+    const positiveSign = /[dif]/i.test(type) ? (/\+/.exec(flags) ?? / /.exec(flags) ?? [''])[0] : '';
+    let prefix = value < 0n ? '-' : positiveSign;
+    if (flags.includes('#') && radix === 16 && value !== 0n) prefix += '0x';
+    if (flags.includes('#') && radix === 8 && !digits.startsWith('0')) prefix += '0';
     const isLeftAligned = flags.includes('-') || width < 0;
     if (flags.includes('0') && !isLeftAligned && (precision < 0 || isLongFloat))
       digits = digits.padStart(width - prefix.length, '0');

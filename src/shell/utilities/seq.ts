@@ -31,12 +31,7 @@ export function formatSequence({ format, separator }: SeqFormat, numbers: string
         (_, flags?: string, width?: string, digits?: string, kind?: string) => {
           if (flags === undefined) return '%';
           const value = Number(number);
-          const plain =
-            kind === 'f'
-              ? value.toFixed(Number(digits ?? 6))
-              : kind === 'e'
-                ? value.toExponential(Number(digits ?? 6))
-                : String(value);
+          const plain = formatNumber(value, kind, Number(digits ?? 6));
           const signed = flags.includes('+') && value >= 0 ? `+${plain}` : plain;
           const size = Number(width);
           if (flags.includes('-')) return signed.padEnd(size);
@@ -47,4 +42,9 @@ export function formatSequence({ format, separator }: SeqFormat, numbers: string
       ),
     );
   return filled.length === 0 ? '' : `${filled.join(separator)}\n`;
+}
+
+function formatNumber(value: number, kind: string | undefined, digits: number): string {
+  if (kind === 'f') return value.toFixed(digits);
+  return kind === 'e' ? value.toExponential(digits) : String(value);
 }

@@ -124,7 +124,8 @@ else if (canStart) {
       // From now on, a reload continues the run.
       if (preset !== undefined && givenSeed === undefined) removeUrlParams(['preset']);
     };
-    const autosaveStarted = (resumes ? loading === undefined : embed === undefined) ? startAutosave() : undefined;
+    const startsAutosave = resumes ? loading === undefined : embed === undefined;
+    const autosaveStarted = startsAutosave ? startAutosave() : undefined;
     void Promise.all([assignmentsOpened, contentOpened, lessonResumed]).finally(() => history?.start(autosaveStarted));
     void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));
     return app;

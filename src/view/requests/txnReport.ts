@@ -48,5 +48,6 @@ export function formatOperand(target: Compare['target'], fields: Partial<KeyValu
   const { value = '', lease = ZERO_ID, version = 0, createRevision = 0, modRevision = 0 } = fields;
   if (target === 'value') return readableBytes(value);
   if (target === 'lease') return formatHex(lease);
-  return String(target === 'version' ? version : target === 'create' ? createRevision : modRevision);
+  if (target === 'version') return String(version);
+  return String(target === 'create' ? createRevision : modRevision);
 }

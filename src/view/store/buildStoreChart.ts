@@ -132,8 +132,9 @@ function wantedRows(
   const { call, writeRevision = 0, operations = [], compares = [] } = request?.drawn ?? {};
   const ownLanes = lanes.filter((lane) => lane.call === call);
   const ranges = [...compares, ...operations, ...ownLanes].map(({ range }) => range);
+  const revealed = reveal && (reveal.key === undefined ? changedAt(reveal.revision) : rowsOf([reveal.key]));
   return [
-    ...(reveal === undefined ? [] : reveal.key === undefined ? changedAt(reveal.revision) : rowsOf([reveal.key])),
+    ...(revealed ?? []),
     ...rowsOf(named?.keys),
     ...changedAt(writeRevision),
     ...compares.flatMap(({ found }) => (typeof found === 'object' ? found.row : [])),

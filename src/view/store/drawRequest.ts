@@ -50,7 +50,8 @@ export function drawRequest(kv: Kv, keys: readonly Bytes[], description: Request
   const exchanges = executed(description);
   const headerRevision = response?.header.revision ?? 0;
   const isReported = response !== undefined && request.type !== 'leaseRevoke';
-  const writeRevision = isReported ? (exchanges.some(hasWritten) ? headerRevision : 0) : appliedRevision;
+  const reportedRevision = isReported && exchanges.some(hasWritten) ? headerRevision : 0;
+  const writeRevision = isReported ? reportedRevision : appliedRevision;
   // All compares, nested ones too, are evaluated before the first write.
   const comparedAt = writeRevision > 0 ? writeRevision - 1 : headerRevision;
   const operations = exchanges.flatMap((each) => drawOperation(keys, each, writeRevision) ?? []);

@@ -130,8 +130,9 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const entry = entryOf(attempt);
   const proposal = attempt.findLast((event) => event.kind === 'proposal');
   const history = entry === undefined ? [] : log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
+  const writePhase = entry ? 'appended' : proposal && 'forwarded';
   // The frame has no calls of the workload, and no state for a request that bypasses Raft.
-  const ofWrite = open === undefined && !firstCommit(history) ? (entry ? 'appended' : proposal && 'forwarded') : undefined;
+  const ofWrite = open === undefined && !firstCommit(history) ? writePhase : undefined;
   const reason: Reason = { type: 'waits', state: waits ?? { type: 'noLeader', member: `n${member}` } };
   if (waits?.type === 'committed' || waits?.type === 'readApply') {
     const cause = firstCommit(history) ?? find('readConfirmed');

@@ -115,7 +115,8 @@ function* leaseEndFacts({ clients }: Monitor, { lease, cause }: ResultOfType<'le
   // A revocation that deleted no key and was not answered leaves no mark in the model.
   if (!isRevoked && revocations.some(({ outcome }) => outcome?.type !== 'error' || outcome.error.code !== 'leaseNotFound')) return;
   const exists = [...model.leases.keys()].some((id) => formatHex(id) === lease);
-  yield ['leaseEnd', cause, exists ? undefined : isRevoked ? 'revoked' : 'expired'];
+  const ending = isRevoked ? 'revoked' : 'expired';
+  yield ['leaseEnd', cause, exists ? undefined : ending];
 }
 
 function detachedLease({ store }: ClientModel, changes: readonly KeyValue[]): string | undefined {

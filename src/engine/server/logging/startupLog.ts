@@ -313,7 +313,8 @@ function serverFields(config: MemberConfig, isFirst: boolean): LineField[] {
 
 /** As in etcd, a retention given in revisions is printed as a duration of that many nanoseconds. */
 function compactionFields(config: AutoCompaction | undefined): LineField[] {
-  const retention = goDuration(config === undefined ? 0 : config.mode === 'periodic' ? config.period : config.retention / 1000);
+  const duration = config?.mode === 'periodic' ? config.period : (config?.retention ?? 0) / 1000;
+  const retention = goDuration(duration);
   return [
     ['auto-compaction-mode', config?.mode ?? 'periodic'],
     ['auto-compaction-retention', retention],

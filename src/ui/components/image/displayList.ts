@@ -140,11 +140,8 @@ export function boxPath(x: number, y: number, width: number, height: number, rad
 /** Converts a canvas arc to SVG path data from the current point. Uses two halves, because one SVG arc cannot be a full circle. */
 export function arcPath(x: number, y: number, radius: number, from: number, to: number, counterclockwise = false): string {
   const fullTurn = 2 * Math.PI;
-  const sweep = counterclockwise
-    ? -(from - to >= fullTurn ? fullTurn : mod(from - to, fullTurn))
-    : to - from >= fullTurn
-      ? fullTurn
-      : mod(to - from, fullTurn);
+  const atMostOneTurn = (angle: number) => (angle >= fullTurn ? fullTurn : mod(angle, fullTurn));
+  const sweep = counterclockwise ? -atMostOneTurn(from - to) : atMostOneTurn(to - from);
   const at = (angle: number) => `${formatPx(x + radius * Math.cos(angle))} ${formatPx(y + radius * Math.sin(angle))}`;
   const sweepFlag = sweep > 0 ? 1 : 0;
   const r = formatPx(radius);

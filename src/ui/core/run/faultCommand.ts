@@ -55,7 +55,8 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
         return { output: `fault: ${messages.console.faultNotStarted}\n`, exit: 1, hint: injected.error };
       const { faultInPast, faultForbidden, faultAtLimit } = messages.console;
       const { atLive, limit } = run.state();
-      return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
+      const reasonAtLive = limit === undefined ? faultForbidden : faultAtLimit;
+      return { output: `fault: ${atLive ? reasonAtLive : faultInPast}\n`, exit: 1 };
     }
     const { faults, hint } = injected.value;
     if (manual === undefined && !isDrill(run) && faults.length > 0) onInjected?.(line, faults, frame);

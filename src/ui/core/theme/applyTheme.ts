@@ -13,7 +13,8 @@ export function applyTheme(
 ): void {
   // Forced colours replace the page's background but not the diagrams' colours, so the two must agree.
   const followsSystem = theme === 'system' || matchMedia(FORCED_COLORS).matches;
-  const resolved = followsSystem ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
+  const systemTheme = () => (matchMedia(DARK).matches ? 'dark' : 'light');
+  const resolved = followsSystem ? systemTheme() : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
   root.dataset.mode = isPresentationMode && !isPhoneWindow() ? 'projector' : 'desktop';

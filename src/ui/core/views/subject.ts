@@ -18,8 +18,9 @@ export interface Subject {
 
 /** The view in `show` comes before a region in `of`. Undefined if there is neither. */
 export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly show?: ShownView | undefined }): Subject | undefined {
+  const topic = isMember(of) ? 'stage' : of;
   // The run format calls the quorum card `needed`.
-  const name = show?.view ?? (isMember(of) ? 'stage' : of === 'needed' ? ('quorumCard' as const) : of);
+  const name = show?.view ?? (topic === 'needed' ? ('quorumCard' as const) : topic);
   if (name === undefined) return undefined;
   const place = isStoreDetails(name) ? { region: 'store' as const, details: name } : { region: name };
   return { ...place, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };

@@ -43,7 +43,8 @@ export function ImageExportDialog() {
     return parts;
   });
   const language = useLanguage();
-  const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : isViewShown(arranged, 'store') ? 'store' : 'whole');
+  const pageLayout = isViewShown(arranged, 'store') ? 'store' : 'whole';
+  const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : pageLayout);
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();

@@ -123,6 +123,11 @@ function LogEditor() {
   const marks = new Set(
     shown.logs.flatMap((log, row) => log.flatMap((_, i) => cellVerdictOf(shown, verdict, { member: row + 1, index: i + 1 }) ?? [])),
   );
+  function problemText() {
+    if (problem?.text === draft.text) return problem.message;
+    if (!parsed.ok) return describeFigureError(messages, parsed.error);
+    return !draft.isStored && texts.notStored;
+  }
   return (
     <div className={styles.editor}>
       <div className={styles.figure}>
@@ -180,11 +185,7 @@ function LogEditor() {
           </p>
         </div>
         <p id="log-editor-problem" role="alert" className={styles.problem}>
-          {problem?.text === draft.text
-            ? problem.message
-            : !parsed.ok
-              ? describeFigureError(messages, parsed.error)
-              : !draft.isStored && texts.notStored}
+          {problemText()}
         </p>
         <div className={styles.text}>
           <label htmlFor="log-editor-rows">{texts.rows}</label>

@@ -79,6 +79,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     else close();
   };
   const isQuestion = draft.answers.length > 0;
+  const errorText = error === 'text' ? messages.needsText : messages.needsAnswers;
   return (
     <section
       className={styles.writer}
@@ -118,11 +119,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
         {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
         {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}
         <span className={styles.note} role="status">
-          {error === undefined
-            ? messages.editorTitle(formatClock(at))
-            : error === 'text'
-              ? messages.needsText
-              : messages.needsAnswers}
+          {error === undefined ? messages.editorTitle(formatClock(at)) : errorText}
         </span>
       </footer>
     </section>

@@ -60,6 +60,7 @@ export function ClientHistory() {
   const latest = operations[calledCount - 1];
   const captioned = selected ?? (latest !== undefined && texts.isStale(latest) ? latest : undefined);
 
+  const emptyText = key === '' ? <TextWithProposals text={historyMessages.none} /> : historyMessages.noneForKey(key);
   return (
     <section className={diagram.diagram} data-region="history" {...rootAttributes} aria-label={messages.workbench.tabs.history}>
       <div
@@ -91,17 +92,7 @@ export function ClientHistory() {
           </div>
         ))}
       </div>
-      {operations.length === 0 && (
-        <p className={styles.empty}>
-          {shown === undefined ? (
-            <QueryPending />
-          ) : key === '' ? (
-            <TextWithProposals text={historyMessages.none} />
-          ) : (
-            historyMessages.noneForKey(key)
-          )}
-        </p>
-      )}
+      {operations.length === 0 && <p className={styles.empty}>{shown === undefined ? <QueryPending /> : emptyText}</p>}
       <div className={`${diagram.tools} ${styles.tools}`}>
         <ZoomButtons controller={controller} showAllLabel={historyMessages.fit} />
         <input

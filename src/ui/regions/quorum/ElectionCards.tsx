@@ -13,7 +13,8 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   let bold = (completes === 'yes' && missing > 0 ? messages.moreVotes : messages.missingVotes)(missing, candidate, isPreVote);
   const losses = fact.losses && headline.why({ type: 'votesLost', losses: fact.losses });
   const isSaving = fact.voters.some(({ name, state }) => name === candidate && state === 'writing');
-  let why = losses ?? (isPreVote ? messages.preVoteWhy(term) : isSaving ? messages.savingVoteWhy : messages.votesWhy);
+  const voteWhy = isSaving ? messages.savingVoteWhy : messages.votesWhy;
+  let why = losses ?? (isPreVote ? messages.preVoteWhy(term) : voteWhy);
   if (completes === 'no') {
     bold = isPreVote ? messages.tooFewPreVotes(candidate) : messages.cannotWin(candidate, term);
     const cause =

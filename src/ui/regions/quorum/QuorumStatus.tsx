@@ -138,7 +138,8 @@ function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
 function FsyncCard({ fact: { members, effect, remedies }, messages }: FactProps<'fsync'>) {
   const lacksQuorum = effect === 'noQuorum' || effect === 'slow';
   const advice = formatRemedies(useMessages(), useAdvice(remedies));
-  const why = useSentences(messages.fsyncWhy[lacksQuorum ? 'noQuorum' : effect === 'noHeartbeats' ? 'election' : effect], advice);
+  const consequence = lacksQuorum ? 'noQuorum' : effect;
+  const why = useSentences(messages.fsyncWhy[consequence === 'noHeartbeats' ? 'election' : consequence], advice);
   return (
     <QuorumCard title={messages.fsync(members)}>
       <CardText bold={messages.fsyncBold[effect]}>{why}</CardText>
@@ -180,11 +181,12 @@ function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
         <CardText bold={messages.catchUpBold(member, matchIndex + 1, target)}>{messages.faults(fact.faults)}</CardText>
       </QuorumCard>
     );
-  const [bold, why] = snapshot
-    ? [messages.snapshotBold(snapshot), messages.snapshotWhy]
-    : fact.isProbing
-      ? [messages.probingBold(leader), messages.probingWhy]
-      : [messages.catchUpBold(member, matchIndex + 1, target), messages.catchUpWhy];
+  function wording() {
+    if (snapshot) return { bold: messages.snapshotBold(snapshot), why: messages.snapshotWhy };
+    if (fact.isProbing) return { bold: messages.probingBold(leader), why: messages.probingWhy };
+    return { bold: messages.catchUpBold(member, matchIndex + 1, target), why: messages.catchUpWhy };
+  }
+  const { bold, why } = wording();
   return (
     <QuorumCard title={messages.catchUp(fact.member)} note={messages.catchUpNote(matchIndex, target)}>
       {snapshot === undefined && (

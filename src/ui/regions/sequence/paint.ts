@@ -155,8 +155,8 @@ function paintMark(pen: Pen, shape: MarkShape, size: number, colour: string, bac
       pen.fillStyle = background;
       rectangle(pen, -half - 1.5, -half, size + 3, size);
       pen.fill();
-      pen.fillStyle =
-        shape === 'commit' || shape === 'apply' ? colour : shape === 'fsync' ? mixColours(colour, background, 0.25) : background;
+      if (shape === 'commit' || shape === 'apply') pen.fillStyle = colour;
+      else pen.fillStyle = shape === 'fsync' ? mixColours(colour, background, 0.25) : background;
       rectangle(pen, 0.5 - half, 0.5 - half, size - 1, size - 1);
       pen.fill();
       if (shape === 'append') pen.setLineDash([size / 5, size / 7]);

@@ -71,7 +71,8 @@ function requiredWidth({ kind, value, isCurrent, emphasis, lease, lock }: StoreB
 }
 
 function wholeWidth({ value, isCurrent, lease, lock }: StoreBar, isOneLine: boolean): number {
-  const title = textWidth(value) + BAR_PADDING + (lock === undefined ? 0 : isCurrent ? LOCK_WIDTH.whole : LOCK_WIDTH.required);
+  const lockWidth = isCurrent ? LOCK_WIDTH.whole : LOCK_WIDTH.required;
+  const title = textWidth(value) + BAR_PADDING + (lock === undefined ? 0 : lockWidth);
   const detail = isCurrent && lease !== '' ? LEASE_WIDTH.whole : 0;
   return isOneLine ? title + detail : Math.max(title, detail);
 }

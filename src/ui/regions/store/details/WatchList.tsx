@@ -251,14 +251,14 @@ function WatchIcon({ state }: { readonly state: 'synced' | 'behind' | 'cancelled
     <svg className={styles.mark} data-state={state} viewBox="0 -17 64 34" width="64" height="34" aria-hidden="true">
       <path className={styles.eye} d="M3 0C7.6 -7.8 20.4 -7.8 25 0C20.4 7.8 7.6 7.8 3 0Z" />
       <circle className={styles.pupil} cx="14" r="3.3" />
-      {state === 'cancelled' ? (
+      {state === 'cancelled' && (
         <>
           <path className={styles.slash} d="M4 9L24 -9" />
           <path className={styles.missing} d="M34 0H62" />
         </>
-      ) : state === 'synced' ? (
-        <path className={styles.line} d="M32 0H60M60 -6V6" />
-      ) : (
+      )}
+      {state === 'synced' && <path className={styles.line} d="M32 0H60M60 -6V6" />}
+      {state === 'behind' && (
         <>
           <path className={styles.line} d="M32 0H44" />
           <path className={styles.missing} d="M47 0H60M62 -6V6" />
