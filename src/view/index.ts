@@ -39,16 +39,6 @@ export {
   type Workload,
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
-export {
-  autoSpeedOf,
-  cutOffLeaderOf,
-  earliestDeadline,
-  type SpeedMode,
-  speedLimitOf,
-  speedModeOf,
-  stepLimitOf,
-  type Waits,
-} from './autoSpeed.ts';
 export * from './availability/index.ts';
 export { isCutOrHeal, networkEffectOf } from './changes/networkChanges.ts';
 export * from './clientHistory/index.ts';
@@ -155,7 +145,6 @@ export { createManualOperation, type ManualOperation, type SharedFiles } from '.
 export { memberAddHints, type ProcedureHint, type ProcedureHintType, procedureHint } from './procedures/procedureHint.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './procedures/restoreFaults.ts';
 export * from './quorumStatus/index.ts';
-export { type LargeLine, largeLineOf } from './readingPace.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
@@ -174,6 +163,18 @@ export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.
 export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
+export {
+  choiceAfterAction,
+  chooseSpeed,
+  easeSpeed,
+  initialChoice,
+  isNewLine,
+  type SpeedChoice,
+  type SpeedInputs,
+} from './speed/chooseSpeed.ts';
+export { largeLineOf } from './speed/largeLine.ts';
+export { autoSpeedOf, earliestDeadline, speedModeOf, type Waits } from './speed/speedMode.ts';
+export { stepLimitOf } from './speed/stepLimit.ts';
 export * from './stageSelectors.ts';
 export { nextStep, type PlaybackStep, previousStep, type StepSubject } from './steps/findStep.ts';
 export * from './store/index.ts';

@@ -11,7 +11,6 @@ import { drawSteps, END, START } from '../../src/cli/sim/claims/drawSteps.ts';
 import { drawPlan } from '../../src/cli/sim/claims/moments.ts';
 import { actInline, advanceInline, createInlineRun, isAtRowBudget, SECOND } from '../../src/sim/index.ts';
 import { memberView } from '../../src/ui/regions/stage/members/memberView.ts';
-import { cutOffLeaderOf } from '../../src/view/autoSpeed.ts';
 import { canServe, modelOf, toleranceOf } from '../../src/view/availability/index.ts';
 import { hasExpired, withHeartbeats } from '../../src/view/frame/discreteState.ts';
 import {
@@ -26,6 +25,7 @@ import {
   quorumStatusOf,
   recoveryOf,
 } from '../../src/view/index.ts';
+import { cutOffLeaderOf } from '../../src/view/speed/cutOffLeader.ts';
 import { seedsOf } from '../scale.ts';
 import { createSceneRun, openInlineRun } from '../ui/inlineRun.ts';
 import { pageSentences } from './pageSentences.tsx';

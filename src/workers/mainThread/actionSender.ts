@@ -2,14 +2,14 @@
 import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim/index.ts';
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
-import { brake, type Clock, setTyping } from './playbackClock.ts';
+import { brake, type Clock } from './playbackClock.ts';
 import type { UserInput } from './replayPlan.ts';
 import type { ActionGuard, Actor, RunActions } from './run/actionsInterface.ts';
-import type { StatePublisher } from './statePublisher.ts';
+import type { TraceBuffer } from './traceBuffer.ts';
 
 interface Dependencies {
   readonly clock: Clock;
-  readonly publisher: StatePublisher;
+  readonly trace: TraceBuffer;
   readonly bus: BusClient;
   /** Defers a callback until the run has opened; before that the bus has no cluster. */
   readonly afterOpening: (act: () => void) => void;
@@ -57,7 +57,8 @@ interface ActionSender {
   hasActed(): boolean;
 }
 
-export function createActionSender({ clock, publisher, bus, afterOpening, isExampleOpen, keepsSpeed }: Dependencies): ActionSender {
+export function createActionSender({ clock, trace, bus, afterOpening, isExampleOpen, keepsSpeed }: Dependencies): ActionSender {
+  const { publisher, frameBuilder } = trace;
   const { state, update, publish } = publisher;
   const pending = createPendingActions();
   let hasActed = false;
@@ -97,10 +98,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening, isExam
   }
 
   function sendOrHold(action: Action, isAutomatic: boolean): void {
-    if (!keepsSpeed(action)) {
-      brake(clock, isAutomatic);
-      setTyping(clock, false);
-    }
+    if (!keepsSpeed(action)) brake(clock, frameBuilder.frame, isAutomatic);
     if (state().playing && !state().isClockHeld) {
       pending.trackSent(action);
       if (behindExample.length > 0 || (!hasSent && isExampleOpen())) behindExample.push(action);

@@ -62,7 +62,8 @@ export function advanceReplay(
   const isWaiting = time >= last.at + context && time < next.at - context;
   const even = (next.at - last.at) / (1_000 * MOMENT_MS);
   const slow = autoSpeedOf('decide', timing) / 2;
-  const factor = isWaiting ? even : speedModeOf(frame) === 'decide' ? slow : Math.max(slow, Math.min(even, 10 * slow));
+  const nearMoment = speedModeOf(frame) === 'decide' ? slow : Math.max(slow, Math.min(even, 10 * slow));
+  const factor = isWaiting ? even : nearMoment;
   const goal = Math.min(stop, time + Math.round(1_000 * elapsedMs * factor));
   replay.shownMs += elapsedMs;
   if (isWaiting) return { time: Math.min(goal, next.at - context), factor };

@@ -6,20 +6,20 @@
 import { memberAt } from '../../console/index.ts';
 import type { InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
-import { countRunRows, stepLimitOf } from '../../view/index.ts';
+import { countRunRows, isNewLine, stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createActionSender } from './actionSender.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
-import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming, setTyping } from './playbackClock.ts';
+import { clampToDeadline, clockStatus, createClock, frameBudget, resetFrameTiming, setSpeed, setTyping } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
+import { createSpeedInputReader } from './speedInputs.ts';
 import { createStepQueue } from './stepQueue.ts';
 import { MAX_STEP, nextStepTime } from './stepTargets.ts';
 import { createTraceBuffer } from './traceBuffer.ts';
-import { createWaitTracker } from './waitTracker.ts';
 
 /** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
 const OPENING_STRIDE = 5_000_000;
@@ -86,9 +86,9 @@ export function openPageRun(
   });
   const isExampleOpen = () => frameBuilder.frame.calls.some((call) => call.id <= setup.exampleCalls && call.state === 'open');
   const hasActed = (): boolean => actions.hasActed();
-  const { keepsSpeed, ...waits } = createWaitTracker({ setup, clock, trace, callers, query: historian.query, hasActed });
+  const { keepsSpeed, ...speedInputs } = createSpeedInputReader({ setup, clock, trace, callers, query: historian.query, hasActed });
   const afterOpening = (act: () => void): void => void opened.then(act);
-  const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening, isExampleOpen, keepsSpeed });
+  const actions = createActionSender({ clock, bus, trace, afterOpening, isExampleOpen, keepsSpeed });
   const { release } = actions;
   const perform: typeof actions.perform = (...args) => !isDisposed && actions.perform(...args);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
@@ -239,14 +239,14 @@ export function openPageRun(
     update({ isWaitingToStart: isWaitingToStart() });
     if (state().isWaitingToStart) return;
     const before = trace.playhead();
-    const { frame } = frameBuilder;
-    const stop = trace.nextStop(before);
-    const discrete = trace.publisher.reuse(frame);
-    const budget = frameBudget(clock, nowMs, frame, Number.isFinite(stop), waits.poll(discrete), discrete);
-    update({ factor: displayFactor(clock), isWaitingForTyping: clock.typingWaitMs > 0, isScriptSpedUp: clock.mode === 'script' });
+    const inputs = speedInputs.read();
+    // The reading time starts now, so the new line must not wait for the throttle.
+    if (isNewLine(clock.choice, inputs.line)) trace.publisher.forceTick();
+    const budget = frameBudget(clock, nowMs, inputs);
+    update(clockStatus(clock));
     if (budget === 0) return;
-    const goal = Math.min(stop, clampToDeadline(clock, before, before + budget, frame));
-    if (atLive) void advance(clampToNextWake(goal), waits.stopBefore(goal));
+    const goal = Math.min(trace.nextStop(before), clampToDeadline(clock, before, before + budget, inputs.frame));
+    if (atLive) void advance(clampToNextWake(goal), speedInputs.stopBefore(goal));
     else {
       seekTo(goal);
       pauseAtMark(before);
@@ -334,10 +334,8 @@ export function openPageRun(
     },
     replayLastAction: () => trace.replay(actions.latestInputs),
     setSpeed(speed, isTemporary) {
-      clock.speed = speed;
-      setTyping(clock, false);
-      if (speed !== 'auto') clock.factor = speed;
-      update({ speed, chosenSpeed: isTemporary ? state().chosenSpeed : speed, factor: displayFactor(clock) });
+      setSpeed(clock, speed);
+      update({ speed, chosenSpeed: isTemporary ? state().chosenSpeed : speed, ...clockStatus(clock) });
     },
     setTyping(isTyping) {
       const { playing, phase } = state();
@@ -345,7 +343,7 @@ export function openPageRun(
       const hasExamples = setup.exampleCalls > 0 && plannedEntries(setup, recording.live, actions.hasActed()).length > 0;
       if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
-    setHasTask: waits.setHasTask,
+    setHasTask: speedInputs.setHasTask,
     act: (action) => perform([action], 'script'),
     actAll: (all, actor = 'script') => perform(all, actor),
     actorOf: actions.actorOf,

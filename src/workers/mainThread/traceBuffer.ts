@@ -86,7 +86,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       hasJumped: true,
       speed: 'auto',
       chosenSpeed: 'auto',
-      factor: displayFactor(clock),
+      factor: displayFactor(clock.choice.factor),
       waiting: [],
       thrown: [],
       violations: [],
@@ -126,10 +126,10 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     show(time);
   }
 
-  function show(time: number, { factor }: Pick<Clock, 'factor'> = clock): void {
+  function show(time: number, factor = clock.choice.factor): void {
     movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
     const previewed = replay?.moments[replay.index]?.previewed;
-    const changes = { atLive: playhead >= recording.live, factor: displayFactor({ factor }), previewed };
+    const changes = { atLive: playhead >= recording.live, factor: displayFactor(factor), previewed };
     if (previewed === state().previewed) publisher.publish(changes);
     else publisher.publishNow(changes);
   }
@@ -191,7 +191,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       if (replay === undefined) return false;
       const before = playhead;
       const step = advanceReplay(replay, frameBuilder.frame, frameDuration(clock, nowMs), nextStop(before));
-      if (step !== undefined && step.time < recording.live) show(step.time, step);
+      if (step !== undefined && step.time < recording.live) show(step.time, step.factor);
       else {
         seekTo(replay.until);
         pause();

@@ -121,7 +121,7 @@ test('without the names of messages, an entry is labelled with its text, and a r
       [],
       ENGLISH,
       drawnOf(parts),
-    )(run.frame(), run.playhead(), 0).map(({ text }) => text.join(' ').trim());
+    )(run.frame(), run.playhead(), 'paused').map(({ text }) => text.join(' ').trim());
   expect(labelsOf()).toEqual([]);
   expect(labelsOf('appends', 'replies')).toEqual(['pet=dog', 'saved']);
   expect(labelsOf('appends', 'messageLabels')).toEqual(['AppendEntries 3 pet=dog']);

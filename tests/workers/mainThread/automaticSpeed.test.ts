@@ -145,7 +145,7 @@ describe('leases', () => {
     expect(run.live()).toBe(before);
     run.setTyping(false);
     submit(2, `lease keep-alive ${id}`);
-    expect(fastest(await play(4))).toBe(IDLE);
+    expect(fastest(await play(5))).toBe(IDLE);
     shell(2)?.interrupt();
     expect(fastest(await play(3))).toBe(1);
     await enter('del k');

@@ -1,5 +1,5 @@
 /** Plays two recorded runs on one clock, so that seeking either moves both. Only replays: no simulation runs. */
-import { autoSpeedOf, speedModeOf } from '../../../view/index.ts';
+import { autoSpeedOf, easeSpeed, speedModeOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export interface SyncedPlayback {
@@ -20,8 +20,6 @@ export interface SyncedPlayback {
 
 /** Caps the elapsed time per animation frame, in ms, so that playback does not jump after the tab was hidden. */
 const MAX_FRAME_MS = 100;
-/** Speed increases are eased over this many ms. Decreases are immediate. */
-const EASE_MS = 350;
 
 /** @param end the time up to which both runs are recorded, in µs @param at the initial playhead */
 export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at: number): SyncedPlayback {
@@ -54,8 +52,7 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
   function onAnimationFrame(nowMs: number): void {
     const elapsed = lastMs === undefined ? 0 : Math.min(MAX_FRAME_MS, nowMs - lastMs);
     lastMs = nowMs;
-    const target = targetSpeed();
-    factor = target <= factor ? target : factor * (target / factor) ** Math.min(1, elapsed / EASE_MS);
+    factor = easeSpeed(factor, targetSpeed(), elapsed);
     frame = now < end ? requestAnimationFrame(onAnimationFrame) : undefined;
     setPlayhead(now + elapsed * 1_000 * factor);
   }

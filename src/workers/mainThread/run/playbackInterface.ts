@@ -28,7 +28,7 @@ export interface RunState {
   readonly speed: Speed;
   /** The last speed that was not temporary. */
   readonly chosenSpeed: Speed;
-  /** Virtual seconds per real second right now. */
+  /** Virtual seconds per real second right now. It is 0 while the automatic speed waits for the user to read or type. */
   readonly factor: number;
   /** The automatic speed is playing a script's requests in real time. */
   readonly isScriptSpedUp?: boolean;

@@ -86,8 +86,9 @@ describe('the words', () => {
 
 test('while playing, heartbeats, fast messages and a workload have no labels', () => {
   const frame = frameWith({ kind: 'heartbeat' }, { kind: 'append' }, { kind: 'vote' });
-  const kindsAt = (speed: number, shown = frame) => readableFlights(shown, speed).map(({ kind }) => kind);
-  expect(kindsAt(0)).toEqual(['heartbeat', 'append', 'vote']);
+  const kindsAt = (speed: number | 'paused', shown = frame) => readableFlights(shown, speed).map(({ kind }) => kind);
+  expect(kindsAt('paused')).toEqual(['heartbeat', 'append', 'vote']);
+  expect(kindsAt(0)).toEqual(['append', 'vote']);
   expect(kindsAt(SLOW)).toEqual(['append', 'vote']);
   expect(kindsAt(1 / 10)).toEqual([]);
   const workload = {} as NonNullable<Frame['faults']['workload']>; // only its presence is read
@@ -100,26 +101,26 @@ describe.for([
   ['a phone', layoutStage(5, { width: 390, height: 330 }, 42), ENGLISH],
   ['a phone in Chinese', layoutStage(5, { width: 390, height: 330 }, 42), zh],
 ] as const)('on %s', ([, layout, messages]) => {
-  test.for([0, SLOW])('labels at speed %d cover no member and no other label', (speed) => {
+  test.for(['paused', SLOW] as const)('labels at speed %s cover no member and no other label', (speed) => {
     const labeller = createLabeller(layout, [], messages);
     const problems: string[] = [];
     const placements = new Map<string, unknown>();
     let shown = 0;
-    for (const frame of FRAMES.filter((_, i) => speed > 0 || i % 5 === 0)) {
+    for (const frame of FRAMES.filter((_, i) => speed !== 'paused' || i % 5 === 0)) {
       const groups = labeller(frame, frame.time, speed);
       const rects = groups.flatMap(({ label }) => (label === undefined ? [] : labelRectAt(label, frame.time)));
       const report = (problem: string) => problems.push(`${frame.time}: ${problem}`);
       shown += rects.length;
       if (rects.length > MAX_LABELS) report('too many');
       // A lost message stops at a cut, which its label must not cover.
-      const needsLabel = speed === 0 && groups[0]?.flights.some(({ lostAt }) => lostAt === undefined);
+      const needsLabel = speed === 'paused' && groups[0]?.flights.some(({ lostAt }) => lostAt === undefined);
       if (needsLabel && groups[0]?.label === undefined) report(`no room for ${groups[0]?.text}`);
       for (const [i, rect] of rects.entries()) {
         if (layout.members.some((member) => coversMember(layout, member, rect))) report('on a member');
         if (rects.slice(0, i).some((other) => rectsOverlap(rect, other))) report('on a label');
       }
       for (const { key, label } of groups) {
-        if (speed === 0 || label === undefined) continue;
+        if (speed === 'paused' || label === undefined) continue;
         if ((placements.get(`${key} ${label.flight}`) ?? label) !== label) report('jumped');
         placements.set(`${key} ${label.flight}`, label);
       }
@@ -133,7 +134,7 @@ describe.for([
     const rects = [1, 2, 3].flatMap((to) => {
       const frame = { ...frameWith({ kind: 'vote', from: 4, to, sentAt: 0, lostAt: 5_000, arrivesAt: 10_000 }), ...network };
       return [1_000, 3_000, 6_000].flatMap((time) => {
-        const [group] = createLabeller(layout, [], messages)(frame, time, 0);
+        const [group] = createLabeller(layout, [], messages)(frame, time, 'paused');
         return group?.label ? labelRectAt(group.label, time) : [];
       });
     });
@@ -158,7 +159,7 @@ test.each([2, 3, 4, 5])('the refusal of n%i does not lie on another voter’s li
   const layout = layoutStage(5, { width: 520, height: 520 });
   const frame = frameWith({ kind: 'reject', entryTerm: 0, from, to: 1, sentAt: 0, arrivesAt: 10_000 });
   for (const time of [2_000, 5_000, 8_000]) {
-    const rects = createLabeller(layout, [], ENGLISH)(frame, time, 0).flatMap(({ label }) =>
+    const rects = createLabeller(layout, [], ENGLISH)(frame, time, 'paused').flatMap(({ label }) =>
       label ? labelRectAt(label, time) : [],
     );
     const others = [2, 3, 4, 5].filter((voter) => voter !== from);

@@ -33,7 +33,7 @@ export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
   const wasPlaying = useDeferredValue(useRunState((state) => state.playing));
   function update(shown: Run): void {
     const { playing, factor } = shown.state();
-    const next = labeller(shown.drawnFrame(), shown.playhead(), playing || wasPlaying ? factor : 0, cards);
+    const next = labeller(shown.drawnFrame(), shown.playhead(), playing || wasPlaying ? factor : 'paused', cards);
     if (next === sent.current) return;
     sent.current = next;
     onChange(next.flatMap(({ label }) => label ?? []));

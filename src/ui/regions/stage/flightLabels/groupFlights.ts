@@ -18,9 +18,9 @@ const MIN_READING_TIME = 280_000;
 /** With more messages than this, moving labels could not be followed. */
 const MAX_MOVING_FLIGHTS = 80;
 
-/** @param speed virtual seconds per real second; 0 while paused */
-export function readableFlights({ flights, faults }: Frame, speed: number): readonly Flight[] {
-  if (speed === 0) return flights;
+/** @param speed virtual seconds per real second */
+export function readableFlights({ flights, faults }: Frame, speed: number | 'paused'): readonly Flight[] {
+  if (speed === 'paused') return flights;
   if (flights.length > MAX_MOVING_FLIGHTS) return [];
   return flights.filter(
     (flight) =>

@@ -21,11 +21,11 @@ export const MAX_LABELS = 4;
 const MAX_GROUPS = 8;
 
 /**
- * @param speed virtual seconds per real second; 0 while paused
+ * @param speed virtual seconds per real second
  * @param cards those of the clients, which change too often to start again for each
  * @returns the same list until it changes
  */
-type Labeller = (frame: Frame, time: number, speed: number, cards?: readonly Rect[]) => readonly LabelledGroup[];
+type Labeller = (frame: Frame, time: number, speed: number | 'paused', cards?: readonly Rect[]) => readonly LabelledGroup[];
 
 /** @param occupied the labels of walls, islands and faults */
 export function createLabeller(
@@ -39,7 +39,7 @@ export function createLabeller(
     | { readonly flights: readonly Flight[]; readonly time: number; readonly isPlaying: boolean; readonly cards: unknown }
     | undefined;
   return (frame, time, speed, cards) => {
-    const isPlaying = speed > 0;
+    const isPlaying = speed !== 'paused';
     if (!isPlaying && last?.isPlaying === false && last.time === time && last.flights === frame.flights && last.cards === cards)
       return groups;
     const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;

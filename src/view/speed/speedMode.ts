@@ -1,32 +1,30 @@
-/** Chooses the automatic playback speed, and the size of a step, from the activity of the cluster and of the consoles. */
+/** Classifies what the cluster and the consoles are doing as a mode, and gives each mode its playback speed. */
 
-import { clamp, formatHex } from '../base/index.ts';
-import type { ClientActivity } from '../sim/index.ts';
-import {
-  activeLeaders,
-  carries,
-  getsHeartbeats,
-  isActive,
-  modelOf,
-  reaches,
-  reachesQuorum,
-  stepsDown,
-} from './availability/index.ts';
-import { memoize } from './frame/discreteState.ts';
-import { lastFaultOrElectionAt } from './frame/faultSelectors.ts';
-import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
-import { logEnd, matchingIndex } from './frame/lookup.ts';
-import { syncTimeOf } from './frame/machineSelectors.ts';
-import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
-import { quorumStatusOf } from './quorumStatus/index.ts';
-import type { PastLease } from './store/leaseData.ts';
+import { clamp, formatHex } from '../../base/index.ts';
+import type { ClientActivity } from '../../sim/index.ts';
+import { activeLeaders, carries, getsHeartbeats, isActive, modelOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { memoize } from '../frame/discreteState.ts';
+import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
+import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from '../frame/frame.ts';
+import { logEnd, matchingIndex } from '../frame/lookup.ts';
+import { syncTimeOf } from '../frame/machineSelectors.ts';
+import { hasRecentRefusal } from '../frame/recentVoteRefusals.ts';
+import type { PastLease } from '../store/leaseData.ts';
+import { cutOffLeaderOf } from './cutOffLeader.ts';
 
-/**
- * 'decide': slow motion while a decision is in progress; 'idle': all members hear a leader; 'overwrite': as slow as 'idle',
- * until a heartbeat reaches a member with conflicting entries; 'wait': real time, waiting for timeouts or showing a workload;
- * 'script': real time, for a script's requests after its first; 'countdown': real time, until a `sleep` ends or a lease expires.
- */
-export type SpeedMode = 'decide' | 'idle' | 'overwrite' | 'wait' | 'script' | 'countdown';
+export type SpeedMode =
+  /** A decision is in progress, and plays in slow motion. */
+  | 'decide'
+  /** All members hear a leader. */
+  | 'idle'
+  /** A heartbeat will reach a member with conflicting entries. Until then, playback is as slow as in 'idle'. */
+  | 'overwrite'
+  /** The cluster waits for a timeout or serves a workload, in real time. */
+  | 'wait'
+  /** A script's requests after its first play in real time. */
+  | 'script'
+  /** Playback is in real time until a `sleep` ends or a lease expires. */
+  | 'countdown';
 
 /** The scripts, timers and leases that the user may be waiting for. */
 export interface Waits extends ClientActivity {
@@ -45,52 +43,29 @@ export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionT
   return mode === 'wait' ? clamp(electionTimeout / 1_000_000, 1, 10) : clamp(heartbeat / 1_000_000, decide, 1);
 }
 
-/** The leader that is about to step down because it is cut off from a running quorum. */
-export const cutOffLeaderOf = memoize((frame: Frame): MemberFrame | undefined => {
-  const running = frame.members.filter(({ health }) => health === 'up');
-  if (running.filter(({ isVoter }) => isVoter).length < frame.quorum) return undefined;
-  return running.find(
-    (member) => member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes',
-  );
-});
-
-/** Real time for which a cut-off leader lasts at least; ms. */
-const MIN_CUT_OFF_MS = 8_000;
-
-/**
- * The automatic speed's upper limit while there is a cut-off leader. It steps down no sooner than 0.8 election timeouts after the
- * cut, which this stretches to 8 real seconds: time to send it a write. Once it has had both, the rest of the wait for the election
- * is not stretched. Outside lessons, the playback clock lifts the limit earlier.
- *
- * @param shownMs real time for which it has been cut off
- */
-export function speedLimitOf(frame: Frame, cutOff: MemberFrame, shownMs: number): number {
-  const hasWrite = frame.calls.some(
-    ({ state, phase }) => state === 'open' && phase.type === 'appended' && phase.leader === cutOff.ordinal,
-  );
-  const isOnlyWaiting = shownMs >= MIN_CUT_OFF_MS && hasWrite && activeLeaders(frame).length === 1;
-  return isOnlyWaiting ? Number.POSITIVE_INFINITY : frame.timing.electionTimeout / 10_000_000;
-}
-
-/** µs; one real second in slow motion. */
+/** An fsync of this many µs takes one real second in slow motion. */
 const MAX_WATCHED_SYNC = 20_000;
 
-/**
- * @param waits omitted if only the cluster decides, as in a lesson
- * @param discrete an earlier frame with the same discrete state, whose model is cached
- * @param hurries each large line gets its own time to be read, so every wait for a timer may pass quickly
- */
-export function speedModeOf(frame: Frame, waits?: Waits, discrete = frame, hurries = false): SpeedMode {
+interface ModeOptions {
+  /** Without waits, only the cluster decides the mode. */
+  readonly waits?: Waits | undefined;
+  /** This earlier frame has the same discrete state, and its selectors are cached. */
+  readonly discrete?: Frame;
+  /** Each large line gets its own time to be read, so every wait for a timer may pass quickly. */
+  readonly followsHeadline?: boolean;
+}
+
+export function speedModeOf(frame: Frame, { waits, discrete = frame, followsHeadline = false }: ModeOptions = {}): SpeedMode {
   const awaited = waits && awaitedModeOf(frame, waits);
   const calls = awaited === undefined ? frame.calls : frame.calls.filter(({ id }) => !waits?.automaticCalls.has(id));
   const hasFollowedCall = calls.some((call) => isFollowed(frame, call));
   if (frame.faults.workload !== undefined) return hasFollowedCall || isElectingUnderLoad(frame) ? 'decide' : 'wait';
   if (awaited === 'script' && !hasFollowedCall && !isElectingOrRepairing(frame) && !isOverwriting(discrete)) return 'script';
   // A candidate that knows no leader keeps its rejected votes on screen, so playback need not slow down for them.
-  const members = hurries ? frame.members.filter(({ leader }) => leader !== 0) : frame.members;
+  const members = followsHeadline ? frame.members.filter(({ leader }) => leader !== 0) : frame.members;
   if (isDeciding(frame, calls) || hasRecentRefusal({ time: frame.time, members })) return 'decide';
   if (isOverwriting(discrete)) return 'overwrite';
-  if (hurries && cutOffLeaderOf(discrete) !== undefined) return 'wait';
+  if (followsHeadline && cutOffLeaderOf(discrete) !== undefined) return 'wait';
   return allHearLeader(discrete) && hasNoPendingCall({ calls }) ? (awaited ?? 'idle') : 'wait';
 }
 
@@ -140,28 +115,8 @@ function hearsLeader(frame: Frame, member: MemberFrame): boolean {
 }
 
 /** No client is waiting for a response; watches do not count. */
-function hasNoPendingCall({ calls }: Pick<Frame, 'calls'>): boolean {
+export function hasNoPendingCall({ calls }: Pick<Frame, 'calls'>): boolean {
   return calls.every((call) => call.state !== 'open' || call.kind === 'watch');
-}
-
-/** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
-export interface StepLimit {
-  readonly stop: 'decision' | 'heartbeat';
-  readonly until: number;
-}
-
-/**
- * The limit of the next step. In an idle cluster the next decision may be minutes away, so steps alternate between the sending of
- * the heartbeats and their arrival.
- */
-export function stepLimitOf(frame: Frame): StepLimit {
-  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'idle' || quorumStatusOf(frame).type === 'idle');
-  if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
-  const heartbeats = frame.flights.filter(
-    (flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined && flight.course === undefined,
-  );
-  const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));
-  return heardAt > frame.time ? { stop: 'decision', until: heardAt } : { stop: 'heartbeat', until: Number.POSITIVE_INFINITY };
 }
 
 /** The earliest time at which an election timer expires unless it is reset; Infinity if no timer is running. */

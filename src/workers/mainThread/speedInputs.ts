@@ -1,23 +1,24 @@
 /**
- * Collects the automatic speed's inputs that are not in the frame: the consoles' scripts and timers, and the historian's leases.
+ * Collects the inputs of the automatic speed: the frame, the large line, the consoles' scripts and timers, and the historian's leases.
+ * It never changes the clock.
  */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
 import { type Frame, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
-import { type Clock, followLine } from './playbackClock.ts';
+import type { Clock, ClockInputs } from './playbackClock.ts';
 import type { Run } from './runInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
 interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
   readonly setup: RunSetup;
-  readonly clock: Clock;
+  readonly clock: Readonly<Clock>;
   readonly trace: TraceBuffer;
   readonly callers: Callers;
 }
 
-interface WaitTracker extends Pick<Run, 'setHasTask'> {
-  /** Call once per frame. It also passes the headline to the clock. Returns undefined if only the cluster decides the speed. */
-  poll(discrete: Frame): Waits | undefined;
+interface SpeedInputReader extends Pick<Run, 'setHasTask'> {
+  /** Call this once per animation frame. */
+  read(): ClockInputs;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
   keepsSpeed(action: Action): boolean;
   /**
@@ -27,7 +28,7 @@ interface WaitTracker extends Pick<Run, 'setHasTask'> {
   stopBefore(goal: SimTime): StopAt | undefined;
 }
 
-export function createWaitTracker({ setup, clock, trace, callers, query, hasActed }: Dependencies): WaitTracker {
+export function createSpeedInputReader({ setup, clock, trace, callers, query, hasActed }: Dependencies): SpeedInputReader {
   const { state } = trace.publisher;
   let hasTask = false;
   let leases: readonly PastLease[] = [];
@@ -40,7 +41,7 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
   }
 
   /** Returns false while the user is guided or recorded actions lie ahead, because real-time speed would rush past them. */
-  function isEnabled(): boolean {
+  function followsWaits(): boolean {
     const { live } = trace.recording;
     if (!state().atLive || isGuided(live)) return false;
     return (setup.journal.at(-1)?.at ?? -1) < live || plannedEntries(setup, live, hasActed()).length === 0;
@@ -63,37 +64,38 @@ export function createWaitTracker({ setup, clock, trace, callers, query, hasActe
     );
   }
 
-  /**
-   * Passes the headline's large line to the clock, except in lessons, challenges, scripts, workloads and chaos, and before an
-   * annotation.
-   */
-  function followHeadline(discrete: Frame): void {
-    const { frame } = trace.frameBuilder;
-    const follows =
-      clock.speed === 'auto' &&
-      clock.mode !== 'script' &&
-      !isGuided(frame.time) &&
-      state().scheduledUntil === undefined &&
-      frame.faults.workload === undefined;
-    const line = follows
-      ? largeLineOf(trace.frameBuilder, discrete, setup.exampleCalls, callers.nextWake(trace.recording.live))
-      : undefined;
-    if (followLine(clock, line)) trace.publisher.forceTick();
+  function readWaits(): Waits | undefined {
+    if (!followsWaits()) return undefined;
+    if (clock.choice.mode === 'idle' || clock.choice.mode === 'countdown') refreshLeases();
+    return { ...callers.activity(), leases };
+  }
+
+  /** The speed follows the headline except in lessons, challenges, scripts, workloads and chaos, and before an annotation. */
+  function followsHeadline({ time, faults }: Frame): boolean {
+    if (clock.speed !== 'auto' || clock.choice.mode === 'script') return false;
+    return !isGuided(time) && state().scheduledUntil === undefined && faults.workload === undefined;
   }
 
   return {
-    poll(discrete) {
-      followHeadline(discrete);
-      if (!isEnabled()) return undefined;
-      if (clock.mode === 'idle' || clock.mode === 'countdown') refreshLeases();
-      return { ...callers.activity(), leases };
+    read() {
+      const { frame } = trace.frameBuilder;
+      const discrete = trace.publisher.reuse(frame);
+      const nextWake = callers.nextWake(trace.recording.live);
+      const line = followsHeadline(frame) ? largeLineOf(trace.frameBuilder, discrete, setup.exampleCalls, nextWake) : undefined;
+      const hasStopAhead = Number.isFinite(trace.nextStop(trace.playhead()));
+      return { frame, discrete, line, hasStopAhead, waits: readWaits() };
     },
     keepsSpeed: (action) =>
-      action.type === 'call' && clock.mode !== 'idle' && isEnabled() && callers.activity().automaticCalls.has(action.call),
-    stopBefore: (goal) =>
-      (clock.mode === 'wait' && clock.line) || (clock.mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal))
-        ? 'decision'
-        : undefined,
+      action.type === 'call' &&
+      clock.choice.mode !== 'idle' &&
+      followsWaits() &&
+      callers.activity().automaticCalls.has(action.call),
+    stopBefore(goal) {
+      const { mode, lineKey } = clock.choice;
+      if (mode === 'wait' && lineKey !== undefined) return 'decision';
+      if (mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal)) return 'decision';
+      return undefined;
+    },
     setHasTask(value) {
       hasTask = value;
     },

@@ -1,10 +1,11 @@
 /** Identifies the headline's large line and how soon it may be replaced, so that playback can leave time to read it. */
-import { earliestDeadline, isSyncingBriefly, ROUTINE_FLIGHTS } from './autoSpeed.ts';
-import { explain } from './explainHeadline.ts';
-import { activeFaultsOf } from './fold/faults/table.ts';
-import { memoize } from './frame/discreteState.ts';
-import type { Frame } from './frame/frame.ts';
-import type { FrameBuilder } from './frameBuilder.ts';
+
+import { explain } from '../explainHeadline.ts';
+import { activeFaultsOf } from '../fold/faults/table.ts';
+import { memoize } from '../frame/discreteState.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { FrameBuilder } from '../frameBuilder.ts';
+import { earliestDeadline, isSyncingBriefly, ROUTINE_FLIGHTS } from './speedMode.ts';
 
 export interface LargeLine {
   /** Two lines have the same key if they state the same facts. */
@@ -19,19 +20,23 @@ export interface LargeLine {
 export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, exampleCalls: number, nextWake: number): LargeLine {
   const { key, isRoutine } = statementOf(discrete, exampleCalls);
   const { time, flights, calls, members } = frame;
-  const leaderCount = members.filter(({ role, health }) => role === 'leader' && health === 'up').length;
+  const running = members.filter(({ health }) => health === 'up');
+  const leaderCount = running.filter(({ role }) => role === 'leader').length;
   const hasLeader = leaderCount > 0;
-  const events = [
-    nextWake,
-    earliestDeadline(frame),
-    // A member or a request counts as late at this deadline.
-    fold.changeState.deadline,
-    ...calls.flatMap(({ answer, deadline, arrivesAt }) => [answer?.arrivesAt ?? deadline, isRoutine ? -1 : arrivesAt]),
-    ...flights.flatMap(({ kind, arrivesAt }) => ((isRoutine || !hasLeader) && ROUTINE_FLIGHTS.has(kind) ? [] : arrivesAt)),
-    // The frame does not say when an old leader checks its quorum, or when an fsync ends.
-    leaderCount > 1 ? time : -1,
-    ...members.flatMap((member) => (!isRoutine && member.health === 'up' && isSyncingBriefly(frame, member) ? time : [])),
-  ];
+  const awaitsSync = !isRoutine && running.some((member) => isSyncingBriefly(frame, member));
+  // The frame does not say when an old leader checks its quorum, or when an fsync ends.
+  if (leaderCount > 1 || awaitsSync) return { key, hasLeader, safeUntil: time };
+
+  // A member or a request counts as late at the deadline of the fold.
+  const events = [nextWake, earliestDeadline(frame), fold.changeState.deadline];
+  for (const call of calls) {
+    events.push(call.answer?.arrivesAt ?? call.deadline);
+    if (!isRoutine) events.push(call.arrivesAt);
+  }
+  const dependsOnReplication = hasLeader && !isRoutine;
+  for (const flight of flights) {
+    if (dependsOnReplication || !ROUTINE_FLIGHTS.has(flight.kind)) events.push(flight.arrivesAt);
+  }
   return { key, hasLeader, safeUntil: Math.min(...events.filter((at) => at >= time)) };
 }
 

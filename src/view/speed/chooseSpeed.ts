@@ -1,0 +1,151 @@
+/**
+ * Chooses the automatic playback speed for one animation frame. The mode gives a target speed, a cut-off leader limits it, the speed
+ * accelerates towards the result, and an unread large line limits it once more. See "Playback speed" in ARCHITECTURE.md.
+ */
+import type { SimTime } from '../../sim/index.ts';
+import type { Frame, RaftTiming } from '../frame/frame.ts';
+import { cutOffLeaderOf, cutOffLimitOf, stepDownRiskUntil } from './cutOffLeader.ts';
+import type { LargeLine } from './largeLine.ts';
+import { autoSpeedOf, type SpeedMode, speedModeOf, type Waits } from './speedMode.ts';
+
+export interface SpeedInputs {
+  readonly frame: Frame;
+  /** This earlier frame has the same discrete state as `frame`, and its selectors are cached. */
+  readonly discrete: Frame;
+  /** The waits are undefined if only the cluster decides the mode, as in a lesson. */
+  readonly waits: Waits | undefined;
+  /** The large line is undefined if the speed leaves no time to read it. */
+  readonly line: LargeLine | undefined;
+  /** Playback will pause at an annotation, so the user needs no time to act before that. */
+  readonly hasStopAhead: boolean;
+  /** The user has typed part of a command. */
+  readonly isTyping: boolean;
+  /** This much real time has passed since the previous choice. */
+  readonly elapsedMs: number;
+}
+
+/** A chosen speed, and what the next choice needs to know about the past. */
+export interface SpeedChoice {
+  /** The speed is in virtual seconds per real second. At 0, the clock stands still. */
+  readonly factor: number;
+  /** The mode is undefined at a fixed speed, and before the first choice. */
+  readonly mode: SpeedMode | undefined;
+  readonly lineKey: string | undefined;
+  /** The large line with that key must stay for this much more real time. */
+  readonly readingMs: number;
+  /** A leader has been cut off for this much real time. */
+  readonly cutOffMs: number;
+  /** Until this time, a leader that was cut off may fail its quorum check, even if its links have been healed. */
+  readonly mayStepDownUntil: SimTime | undefined;
+  /** A program or the page has sent an action, which runs as soon as time advances. */
+  readonly hasFollowUp: boolean;
+}
+
+/** A new large line stays for 1.5 s of reading, plus the time to render it. */
+const READING_MS = 1_550;
+/** Acceleration is eased over this time. */
+const EASE_MS = 350;
+/** Easing snaps to the target speed above this fraction of it. */
+const SNAP_RATIO = 0.97;
+/** When easing has reached this multiple of the slowest speed, the cluster has been waiting for longer than an fsync. */
+const TIMER_WAIT_RATIO = 4;
+/**
+ * Playback stays this many µs before an event that could replace an unread line. One is needed because a frame includes the events of
+ * its own instant, and one because the clock carries a fraction of a microsecond over.
+ */
+const EVENT_MARGIN = 2;
+
+/** Returns a choice that has no past. */
+export function initialChoice(factor: number): SpeedChoice {
+  return {
+    factor,
+    mode: undefined,
+    lineKey: undefined,
+    readingMs: 0,
+    cutOffMs: 0,
+    mayStepDownUntil: undefined,
+    hasFollowUp: false,
+  };
+}
+
+export function chooseSpeed(previous: SpeedChoice, inputs: SpeedInputs): SpeedChoice {
+  const { frame, discrete, waits, line, elapsedMs } = inputs;
+  const followsHeadline = line !== undefined;
+  const mode = speedModeOf(frame, { waits, discrete, followsHeadline });
+
+  const cutOff = inputs.hasStopAhead ? undefined : cutOffLeaderOf(discrete);
+  const cutOffMs = cutOff === undefined ? 0 : previous.cutOffMs + elapsedMs;
+  const mayStepDownUntil = cutOff === undefined ? previous.mayStepDownUntil : stepDownRiskUntil(frame);
+  const cutOffLimit = cutOff && cutOffLimitOf(discrete, cutOff, { cutOffMs, followsHeadline });
+
+  const target = Math.min(autoSpeedOf(mode, frame.timing), cutOffLimit ?? Number.POSITIVE_INFINITY);
+  const accelerated = accelerate(previous.factor, target, mode, inputs);
+
+  // The cut-off leader's limit ends before that leader can step down.
+  const mayStepDown = cutOffLimit === undefined && mayStepDownUntil !== undefined && frame.time <= mayStepDownUntil;
+  const isImminent = previous.hasFollowUp || (mayStepDown && line?.hasLeader === true);
+  const readingMs = readingTimeOf(previous, line, mode);
+  const readingLimit = readingLimitOf(inputs, readingMs, isImminent);
+
+  const factor = inputs.isTyping ? 0 : Math.min(accelerated, readingLimit);
+  return {
+    factor,
+    mode,
+    lineKey: line?.key,
+    readingMs: Math.max(0, readingMs - elapsedMs),
+    cutOffMs,
+    mayStepDownUntil,
+    hasFollowUp: previous.hasFollowUp && factor * elapsedMs === 0,
+  };
+}
+
+/** Drops to the slowest speed, because an action is about to cause something worth watching. */
+export function choiceAfterAction(choice: SpeedChoice, timing: RaftTiming, isFollowUp: boolean): SpeedChoice {
+  return {
+    ...choice,
+    factor: Math.min(choice.factor, autoSpeedOf('decide', timing)),
+    // Only the user's own action ends the reading time.
+    readingMs: isFollowUp ? choice.readingMs : 0,
+    hasFollowUp: isFollowUp,
+  };
+}
+
+/** Whether `line` has replaced the large line of the previous choice. */
+export function isNewLine({ lineKey }: SpeedChoice, line: LargeLine | undefined): boolean {
+  return line !== undefined && lineKey !== undefined && line.key !== lineKey;
+}
+
+/** Moves a positive speed towards `target`. The speed falls at once, and rises gradually. */
+export function easeSpeed(factor: number, target: number, elapsedMs: number): number {
+  if (target <= factor) return target;
+  const eased = factor * (target / factor) ** Math.min(1, elapsedMs / EASE_MS);
+  return eased > target * SNAP_RATIO ? target : eased;
+}
+
+/** Eases the speed. If each large line gets its reading time, the easing ends as soon as the cluster only waits for a timer. */
+function accelerate(factor: number, target: number, mode: SpeedMode, { frame, line, elapsedMs }: SpeedInputs): number {
+  const slowest = autoSpeedOf('decide', frame.timing);
+  const eased = easeSpeed(Math.max(factor, slowest), target, elapsedMs);
+  if (line === undefined || mode !== 'wait' || eased <= TIMER_WAIT_RATIO * slowest) return eased;
+  const awaitsCommit = frame.flights.some(({ kind, arrivesAt }) => kind === 'commit' && arrivesAt >= frame.time);
+  return awaitsCommit ? eased : target;
+}
+
+/** Returns the real time for which the large line must stay, counted from the start of this animation frame. */
+function readingTimeOf(previous: SpeedChoice, line: LargeLine | undefined, mode: SpeedMode): number {
+  if (line === undefined || mode === 'script' || mode === 'countdown') return 0;
+  return isNewLine(previous, line) ? READING_MS : previous.readingMs;
+}
+
+/**
+ * Returns the highest speed at which the large line is read before an event can replace it.
+ *
+ * @param isImminent such an event may come at any instant
+ */
+function readingLimitOf({ frame, line, elapsedMs }: SpeedInputs, readingMs: number, isImminent: boolean): number {
+  if (line === undefined || readingMs === 0) return Number.POSITIVE_INFINITY;
+  if (isImminent) return 0;
+  const safeTime = Math.max(0, line.safeUntil - EVENT_MARGIN - frame.time);
+  const limit = safeTime / (1_000 * Math.max(readingMs, elapsedMs));
+  return line.hasLeader ? Math.min(limit, autoSpeedOf('decide', frame.timing)) : limit;
+}
