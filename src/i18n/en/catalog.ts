@@ -21,7 +21,7 @@ export const catalog = {
     raftBasics: { name: 'Understand Raft', about: 'How etcd’s servers agree, even when some fail' },
     raftCourse: { name: 'Implement Raft', about: 'For a course in which you implement Raft' },
     operators: { name: 'Operators', about: 'For those who run etcd' },
-    class: { name: '45-minute class', about: 'For one class, with a vote on each question' },
+    class: { name: '45-minute class', about: 'For one class, with one vote in each lesson' },
   },
   minutes: (minutes: number) => `${minutes} min`,
   summary: (done: number, all: number, minutes: number) => `${done} of ${all} lessons completed · ${minutes} min in all`,

@@ -22,7 +22,7 @@ export const catalog: typeof english = {
     raftBasics: { name: '理解 Raft', about: '部分节点故障时，集群如何保持一致' },
     raftCourse: { name: '实现 Raft', about: '适合正在课程中实现 Raft 的学生' },
     operators: { name: '运维', about: '适合运维 etcd 的工程师' },
-    class: { name: '45 分钟课堂', about: '一节课的内容，含每道题的举手投票' },
+    class: { name: '45 分钟课堂', about: '一节课的内容，每课含一次举手投票' },
   },
   minutes: (minutes) => `${minutes} 分钟`,
   summary: (done, all, minutes) => `共 ${all} 课，${minutes} 分钟；已完成 ${done} 课`,
