@@ -43,8 +43,9 @@ export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, exam
 /** `isRoutine` means that the line is about a request that goes well. Replication alone does not replace such a line. */
 const statementOf = memoize((frame: Frame, exampleCalls: number) => {
   const { activity, owner, leaderStatus } = explain(frame, { exampleCalls });
-  // The key omits a request's phase and claims, because the large line does not show them.
-  const worded = (name: string, value: unknown) => (name === 'phase' || name === 'claims' ? undefined : value);
+  // The large line does not show a request's phase and claims, or which of a command's requests is open.
+  const omitted = activity?.type === 'command' ? ['phase', 'claims', 'call'] : ['phase', 'claims'];
+  const worded = (name: string, value: unknown) => (omitted.includes(name) ? undefined : value);
   const isHealthy = leaderStatus.type === 'leads' && activeFaultsOf(frame).length === 0;
   const isRoutine = activity?.type === 'result' || (activity?.type === 'command' && isHealthy);
   return { key: JSON.stringify([activity ?? leaderStatus, owner], worded), isRoutine };

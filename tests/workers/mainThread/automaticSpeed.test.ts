@@ -117,6 +117,17 @@ it.each(['sleep 5', 'sleep 2; sleep 3'])('`%s` takes 5 to 7 s, also beside a hel
   expect(seconds() - 10).toBeLessThan(7);
 });
 
+it.each([
+  ['endpoint status --cluster', 3],
+  ['defrag --cluster', 3],
+  // This command also reads and writes through Raft.
+  ['endpoint health --cluster', 8],
+])('`%s` gets one reading time for all its requests, and ends within %d s', async (text, limit) => {
+  const { enter, seconds } = open();
+  await enter(text);
+  expect(seconds()).toBeLessThan(limit);
+});
+
 it('`sleep` under a lock runs in real time', async () => {
   expect(fastest(await open().enter('lock job sleep 3'))).toBe(1);
 });
