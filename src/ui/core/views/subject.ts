@@ -1,8 +1,8 @@
 /** The subject of a lesson step, a tutorial row or a caption: the part of the page that its text speaks of. Pure. */
 import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
-import { isStoreDetails, type StoreDetailsId } from './viewIds.ts';
+import { isStoreDetails, type PanelId, type StoreDetailsId, type ViewId } from './viewIds.ts';
 
-export type SubjectRegion = Exclude<ShownView['view'], StoreDetailsId> | 'stage' | 'log' | 'quorumCard';
+export type SubjectRegion = ViewId | PanelId | 'stage' | 'console' | 'quorumCard';
 
 export interface Subject {
   readonly region: SubjectRegion;
