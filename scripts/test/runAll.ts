@@ -37,7 +37,11 @@ const BUILD = checkStep(
 function quickStage(...lintOptions: readonly string[]): Stage {
   // Parallel checkers repeat each other's work, and the unit tests keep the other cores busy anyway.
   const types = checkStep('types', [TSX, 'scripts/checks/typecheck.ts', '--checkers', '1']);
-  const lint = checkStep('lint', ['node_modules/@biomejs/biome/bin/biome', 'check', ...lintOptions, '.']);
+  const lint = checkStep(
+    'lint',
+    ['node_modules/@biomejs/biome/bin/biome', 'check', ...lintOptions, '.'],
+    ['node_modules/prettier/bin/prettier.cjs', '--check', '**/*.md'],
+  );
   return [[types, lint, IMPORTS], [unitStep('unit', 'quick', testFiles('tests', false))]];
 }
 

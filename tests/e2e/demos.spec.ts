@@ -19,9 +19,8 @@ function demo(name: string) {
     readFileSync('docs/guide/teach.md', 'utf8')
       .split('## ')
       .find((text) => text.startsWith(`The ${name} demo`)) ?? '';
-  const words = [...section.slice(section.indexOf('\n1. ')).matchAll(/\*\*(.+?)\*\*|`(.+?)`/g)].map(
-    ([, label, line]) => label ?? line,
-  );
+  const steps = section.slice(section.indexOf('\n1. ')).replace(/\s+/g, ' ');
+  const words = [...steps.matchAll(/\*\*(.+?)\*\*|`(.+?)`/g)].map(([, label, line]) => label ?? line);
   return () => words.shift() ?? 'the guide has no further step';
 }
 
