@@ -106,7 +106,7 @@ test('a member with an old log still loses, and the headline says why', () => {
 test('the pending action is drawn with the timers that it sets when it runs', () => {
   const timersOf = ({ members }: Frame) =>
     members.map(({ timerFrom, timerAt, isTimeoutChosen }) => timerAt > 0 && { timerFrom, timerAt, isTimeoutChosen });
-  for (const seed of seedsOf(12)) {
+  for (const seed of seedsOf(12, [60024])) {
     const prng = createPrng(seed, 'preview');
     const { play } = start(freshScenario(5, seed));
     const { lastLeader } = play(300 * MILLISECOND);

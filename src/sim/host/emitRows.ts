@@ -244,7 +244,7 @@ function emitTimer(host: Host, effects: Effects, time: SimTime, isChoice = false
   emitted.timerAt = timerAt;
   const p = timerAt === 0 ? 0 : timerAt - time;
   const q = timerAt === 0 ? 0 : timerAt - emitted.timerFrom;
-  const r = raft.randomizedElectionTimeout;
+  const r = raft.electionElapsed + ticksLeft;
   const ref = emitted.chosenDraw === raft.timeoutDraws ? 1 : 0;
   emitRow(host, effects, { time, kind: ROW_KIND.timer, a: host.config.ordinal, b: 0, term: 0, index: 0, p, q, r, ref });
 }

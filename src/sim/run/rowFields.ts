@@ -48,6 +48,7 @@ export const RoleRow = {
 export const TimerRow = {
   remaining: (row: Row): number => row.p,
   duration: (row: Row): number => row.q,
+  /** The timer expires after this many ticks. That exceeds the timeout if the user chose one that had already elapsed. */
   timeoutTicks: (row: Row): number => row.r,
   /** The user has set the timeout, and Raft has not drawn another since. */
   isChosen: (row: Row): boolean => row.ref === 1,

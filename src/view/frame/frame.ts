@@ -114,7 +114,7 @@ export interface MemberFrame {
   /** Election timer: runs from `timerFrom` to `timerAt`; both 0 for a leader and for a stopped member. */
   readonly timerFrom: number;
   readonly timerAt: number;
-  /** While that timer runs: its randomized timeout, and whether `timeoutFirst` has set it. */
+  /** While that timer runs, these give its whole length in ticks, and say whether `timeoutFirst` has set it. */
   readonly timeoutTicks?: number;
   readonly isTimeoutChosen?: boolean;
   /** Candidates and pre-candidates: one per voter, by ordinal - 1. Empty otherwise. */
