@@ -146,7 +146,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
   }
   // A crash in the instant of a start has its stop row before the rows of the boot, so it is applied again after each of them.
   if (member.startedAt === undefined && member.health !== 'threw' && !isReadBack(row)) {
-    stopMember(fold, member, row.time, 'stopped');
+    stopMember(fold, member, member.since, 'stopped');
     if (member.isWiped) wipeMember(member);
   }
 }

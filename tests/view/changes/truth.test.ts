@@ -16,8 +16,8 @@ import { stagedRun } from './stagedRuns.ts';
 
 const RUNS = [
   ...seedsOf(1, [4, 31, 537]).map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'page' })),
-  // These reach the rare types of change.
-  ...[2, 20, 22, 23, 37, 41, 77, 84, 99, 124].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
+  // These reach the rare types of change. In the last, a row names a member long after its failed start.
+  ...[2, 20, 22, 23, 37, 41, 77, 84, 99, 124, 141].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
   ...seedsOf(1, [1, 2]).map((seed) => ({ kind: 'staged', seed, play: stagedRun, part: 'page' })),
 ];
 const verdicts = new Map<object, Verdict>();
