@@ -120,6 +120,7 @@ export * from './inspect/index.ts';
 export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';
 export { keyInQuestion } from './keyInQuestion.ts';
 export { type KnownKeys, knownKeysAt, type WatchAction, withoutMarks } from './knownKeys.ts';
+export { largeLineOf } from './largeLine.ts';
 export {
   entriesAt,
   followedRange,
@@ -172,7 +173,6 @@ export {
   type SpeedChoice,
   type SpeedInputs,
 } from './speed/chooseSpeed.ts';
-export { largeLineOf } from './speed/largeLine.ts';
 export { autoSpeedOf, earliestDeadline, speedModeOf, type Waits } from './speed/speedMode.ts';
 export { stepLimitOf } from './speed/stepLimit.ts';
 export * from './stageSelectors.ts';

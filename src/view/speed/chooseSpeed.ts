@@ -1,12 +1,21 @@
 /**
- * Chooses the automatic playback speed for one animation frame. The mode gives a target speed, a cut-off leader limits it, the speed
- * accelerates towards the result, and an unread large line limits it once more. See "Playback speed" in ARCHITECTURE.md.
+ * Chooses the automatic playback speed for one animation frame. The mode gives a target speed, a cut-off leader limits it, the
+ * speed accelerates towards the result, and an unread large line limits it once more. See "Playback speed" in ARCHITECTURE.md.
  */
 import type { SimTime } from '../../sim/index.ts';
 import type { Frame, RaftTiming } from '../frame/frame.ts';
 import { cutOffLeaderOf, cutOffLimitOf, stepDownRiskUntil } from './cutOffLeader.ts';
-import type { LargeLine } from './largeLine.ts';
 import { autoSpeedOf, type SpeedMode, speedModeOf, type Waits } from './speedMode.ts';
+
+/** `src/view/largeLine.ts` derives these facts about the headline. */
+export interface LargeLine {
+  /** Two lines have the same key if they state the same facts. */
+  readonly key: string;
+  /** This is the virtual time of the next known event that could replace the line. */
+  readonly safeUntil: number;
+  /** Whether a leader is running. `safeUntil` omits its unsent heartbeats, so playback must stay slow to notice them in time. */
+  readonly hasLeader: boolean;
+}
 
 export interface SpeedInputs {
   readonly frame: Frame;
@@ -50,8 +59,8 @@ const SNAP_RATIO = 0.97;
 /** When easing has reached this multiple of the slowest speed, the cluster has been waiting for longer than an fsync. */
 const TIMER_WAIT_RATIO = 4;
 /**
- * Playback stays this many µs before an event that could replace an unread line. One is needed because a frame includes the events of
- * its own instant, and one because the clock carries a fraction of a microsecond over.
+ * Playback stays this many µs before an event that could replace an unread line. One is needed because a frame includes the events
+ * of its own instant, and one because the clock carries a fraction of a microsecond over.
  */
 const EVENT_MARGIN = 2;
 

@@ -21,8 +21,8 @@ export const cutOffLeaderOf = memoize((frame: Frame): MemberFrame | undefined =>
 });
 
 /**
- * Returns the highest speed after `leader` has been cut off for `cutOffMs` of real time, or undefined once the limit has ended. If the
- * speed does not follow the headline, only the wait between the user's write and the next election is free of the limit.
+ * Returns the highest speed after `leader` has been cut off for `cutOffMs` of real time, or undefined once the limit has ended. If
+ * the speed does not follow the headline, only the wait between the user's write and the next election is free of the limit.
  */
 export function cutOffLimitOf(
   frame: Frame,

@@ -1,6 +1,6 @@
 /**
- * Collects the inputs of the automatic speed: the frame, the large line, the consoles' scripts and timers, and the historian's leases.
- * It never changes the clock.
+ * Collects the inputs of the automatic speed: the frame, the large line, the consoles' scripts and timers, and the historian's
+ * leases. It never changes the clock.
  */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
 import { type Frame, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';

@@ -1,8 +1,8 @@
 /** Playback may advance to `safeUntil` while a large line is being read, so the line must not change before that time. */
 import { expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../src/sim/index.ts';
-import { createFrameBuilder, largeLineOf, project } from '../../../src/view/index.ts';
-import { createSceneRun, put } from '../../ui/inlineRun.ts';
+import { MILLISECOND, SECOND } from '../../src/sim/index.ts';
+import { createFrameBuilder, largeLineOf, project } from '../../src/view/index.ts';
+import { createSceneRun, put } from '../ui/inlineRun.ts';
 
 test('a line is not safe beyond the instant at which a request counts as waiting', async () => {
   const run = createSceneRun('noquorum');

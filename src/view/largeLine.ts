@@ -1,20 +1,12 @@
 /** Identifies the headline's large line and how soon it may be replaced, so that playback can leave time to read it. */
 
-import { explain } from '../explainHeadline.ts';
-import { activeFaultsOf } from '../fold/faults/table.ts';
-import { memoize } from '../frame/discreteState.ts';
-import type { Frame } from '../frame/frame.ts';
-import type { FrameBuilder } from '../frameBuilder.ts';
-import { earliestDeadline, isSyncingBriefly, ROUTINE_FLIGHTS } from './speedMode.ts';
-
-export interface LargeLine {
-  /** Two lines have the same key if they state the same facts. */
-  readonly key: string;
-  /** This is the virtual time of the next known event that could replace the line. */
-  readonly safeUntil: number;
-  /** Whether a leader is running. `safeUntil` omits its unsent heartbeats, so playback must stay slow to notice them in time. */
-  readonly hasLeader: boolean;
-}
+import { explain } from './explainHeadline.ts';
+import { activeFaultsOf } from './fold/faults/table.ts';
+import { memoize } from './frame/discreteState.ts';
+import type { Frame } from './frame/frame.ts';
+import type { FrameBuilder } from './frameBuilder.ts';
+import type { LargeLine } from './speed/chooseSpeed.ts';
+import { earliestDeadline, isSyncingBriefly, ROUTINE_FLIGHTS } from './speed/speedMode.ts';
 
 /** @param discrete an earlier frame with the same discrete state, whose line is cached */
 export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, exampleCalls: number, nextWake: number): LargeLine {
