@@ -82,7 +82,8 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await actionButton(page, 'stopLeader').click();
   await expect.poll(actionCount).toBe(before + 1);
   await page.reload();
-  await expect(ending.locator('[data-task="done"]').first()).toContainText('get pet');
+  // The election that completes the second task may have ended by now.
+  await expect(ending.getByRole('heading')).toContainText(/[12] of 3/);
   await expect(page.locator('[data-clock]')).toHaveCount(0);
   await page.getByRole('button', { name: 'Detailed' }).click();
   await expect(page.locator('[data-clock]')).toBeVisible();

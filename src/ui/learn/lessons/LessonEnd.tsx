@@ -80,24 +80,22 @@ function PracticeButton({ lessonId }: { readonly lessonId: string }) {
   );
 }
 
-/** The tasks that are done, and the current one. If that has no condition, the rest are listed with it. */
+/** Lists the current task below the one that was done last. If the current task has no condition, the rest are listed with it. */
 function Tasks({ current: { lesson, assigned, doneTaskCount } }: { readonly current: LessonState }) {
   const messages = useMessages().lessons;
   const language = useLanguage();
   const tasks = lesson.try ?? [];
-  const shown = tasks[doneTaskCount]?.done === undefined ? tasks : tasks.slice(0, doneTaskCount + 1);
+  const remaining = tasks.slice(doneTaskCount);
+  const open = remaining[0]?.done === undefined ? remaining : remaining.slice(0, 1);
+  const lastDone = tasks[doneTaskCount - 1];
+  const shown = lastDone !== undefined && open.length > 0 ? [lastDone, ...open] : open;
   return (
     <div className={styles.tasks}>
       <h2>{assigned ? messages.ungradedTasks : messages.tasks(doneTaskCount, tasks.length)}</h2>
       <ol>
-        {shown.map((task, i) => (
-          <li
-            key={task.en}
-            className={styles.text}
-            data-is-earlier={i < doneTaskCount - 1 || doneTaskCount === tasks.length}
-            data-task={i < doneTaskCount ? 'done' : 'open'}
-          >
-            {i < doneTaskCount && <Icon name="check" />}
+        {shown.map((task) => (
+          <li key={task.en} className={styles.text} data-task={task === lastDone ? 'done' : 'open'}>
+            {task === lastDone && <Icon name="check" />}
             <span>
               <InlineMarkup>{localize(language, task)}</InlineMarkup>
             </span>
