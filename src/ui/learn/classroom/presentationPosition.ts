@@ -5,10 +5,9 @@ import type { Mark } from '../../../workers/index.ts';
 import { annotationsAt, isRevealed, type RunPosition } from '../../core/run/annotationNavigation.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { fileLessonDigest } from '../lessons/player/fileLesson.ts';
-import type { LessonState } from '../lessons/player/lessonState.ts';
+import { buttonOf, type LessonState, type StepPosition } from '../lessons/player/lessonState.ts';
 import { versionOf } from '../lessons/player/lessonVersion.ts';
 import { INDEXED_QUESTIONS, LEGACY_QUESTIONS } from '../lessons/player/releasedQuestions.ts';
-import { buttonOf } from '../lessons/player/steps.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 
@@ -38,9 +37,10 @@ export function positionInRun(
 
 /** In a lesson, a question and its explanation are separate steps. */
 export function positionInLesson(
-  { lesson, steps, at, where }: Pick<LessonState, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonSummary, 'id'> },
+  state: StepPosition & { readonly lesson: Pick<LessonSummary, 'id'> },
   isPlaying: boolean,
 ): PresentationPosition {
+  const { lesson, steps, at, where } = state;
   const step = steps[at];
   const current = where === 'step' && step !== undefined && step.type !== 'end' ? [step.mark] : [];
   const next = steps.slice(at + 1).find((each) => each.type === 'caption' || each.type === 'ask');
@@ -48,7 +48,7 @@ export function positionInLesson(
     current,
     isPlaying: isPlaying && step?.type !== 'end',
     forwardAction: isPlaying && step?.type !== 'end' ? 'skip' : 'next',
-    button: where === 'step' ? buttonOf(step) : undefined,
+    button: buttonOf(state),
     next: next?.type === 'caption' || next?.type === 'ask' ? next.mark : undefined,
     revealsNext: steps[at + 1]?.type === 'explain',
     nextLesson: where !== 'between' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,

@@ -13,8 +13,7 @@ import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import { endingActions } from './endingActions.ts';
 import styles from './LessonHeader.module.css';
-import { isHandedOver, isInScene, type LessonState, returnsToEnding } from './player/lessonState.ts';
-import { buttonOf } from './player/steps.ts';
+import { buttonOf, isHandedOver, isInScene, type LessonState, returnsToEnding } from './player/lessonState.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 export function LessonNavigation() {
@@ -60,9 +59,8 @@ function StepButtons({ current }: { readonly current: LessonState }) {
   const [ending] = step?.type === 'end' ? endingActions(current, player) : [];
   // A phone's keyboard would cover the picture.
   const takeOver = () => (isCompact ? app.pageState.getState().navigateLesson('takeOver') : focusConsole(app));
-  const isReturning = returnsToEnding(current);
-  const button = isReturning ? undefined : buttonOf(step);
-  const plainLabel = isReturning ? messages.backToResult : messages.next;
+  const button = buttonOf(current);
+  const plainLabel = returnsToEnding(current) ? messages.backToResult : messages.next;
   const label =
     ending?.label(allMessages, language) ?? (button === undefined ? plainLabel : stripMarkup(localize(language, button)));
   const next = (

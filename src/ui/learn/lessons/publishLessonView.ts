@@ -6,9 +6,9 @@ import { type Action, expandControls, type PicturePart, type Run } from '../../.
 import type { AppServices } from '../../core/appContext.tsx';
 import { type LessonView, type Subject, subjectOf, viewOfSubject } from '../../core/views/subject.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { isHandedOver, isInScene, type LessonState, returnsToEnding } from './player/lessonState.ts';
+import { buttonOf, isHandedOver, isInScene, type LessonState } from './player/lessonState.ts';
 import type { LessonStore } from './player/playerState.ts';
-import { buttonOf, stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
+import { stepAfter, stepAt, subjectAt, usesStore } from './player/steps.ts';
 import { storeNeedsOf } from './storeNeeds.ts';
 
 export function publishLessonView({ pageState, runs, scheduler }: AppServices, store: LessonStore): void {
@@ -107,9 +107,8 @@ function partsAt({ steps }: LessonState, at: number): readonly PicturePart[] {
 
 /** The action that the step's button names: the first one after it. */
 function actionOf(current: LessonState): Action | undefined {
-  if (returnsToEnding(current)) return undefined;
-  const { where, lesson, steps, at } = current;
+  const { lesson, steps, at } = current;
   const step = steps[at];
-  if (where !== 'step' || step === undefined || buttonOf(step) === undefined) return undefined;
+  if (step === undefined || buttonOf(current) === undefined) return undefined;
   return lesson.scenes[step.scene]?.journal.find((entry) => entry.at >= step.at)?.action;
 }

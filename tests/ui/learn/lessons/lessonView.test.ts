@@ -5,9 +5,9 @@ import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { createPageState } from '../../../../src/ui/core/stores/pageState.ts';
 import { followFirstKey } from '../../../../src/ui/learn/lessons/player/followFirstKey.ts';
-import { stateAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
+import { buttonOf, stateAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
 import { createLessonStore } from '../../../../src/ui/learn/lessons/player/playerState.ts';
-import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
+import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { publishLessonView } from '../../../../src/ui/learn/lessons/publishLessonView.ts';
 import { releasedLesson } from '../../../released/course.ts';
 import { LAPTOP, PHONE, TALL, visit } from '../../core/arrangement/page.ts';
@@ -113,10 +113,10 @@ it('offers the action that a button names, and only at its step', async () => {
     return page.pageState.getState().stepAction;
   };
   const steps = stepsOf(lesson);
-  const first = steps.findIndex(buttonOf);
+  const first = steps.findIndex((_, at) => buttonOf({ steps, at, where: 'step' }));
   expect(actionAt(first, 'step')).toMatchObject({ type: 'call', request: { type: 'put' } });
   expect(actionAt(first, 'between')).toBeUndefined();
-  const other = steps.findIndex((step) => !buttonOf(step));
+  const other = steps.findIndex((_, at) => !buttonOf({ steps, at, where: 'step' }));
   expect(actionAt(other, 'step')).toBeUndefined();
 });
 

@@ -4,8 +4,8 @@ import { loadLesson } from '../../../../src/lessons/index.ts';
 import type { Mark } from '../../../../src/runs/index.ts';
 import { matchersOf } from '../../../../src/ui/core/actions/stepAction.ts';
 import { withoutTexts } from '../../../../src/ui/learn/lessons/player/assignedLesson.ts';
-import { answerAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
-import { buttonOf, stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
+import { answerAt, buttonOf } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
+import { stepsOf, subjectAt } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { catchUpSpeed } from '../../../../src/ui/learn/lessons/speedUp.ts';
 import { nextAnnotationTime } from '../../../../src/workers/mainThread/annotationStops.ts';
 
@@ -19,7 +19,10 @@ test('a reveal has its own moment, subject and button, after the captions before
   const scenes = lesson.scenes.slice(0, 1).map((scene) => ({ ...scene, marks }));
   const steps = stepsOf({ scenes });
   expect(steps.map(({ type, at }) => `${type} ${at}`)).toEqual(['ask 10', 'caption 20', 'explain 30', 'caption 40', 'end 40']);
-  expect([subjectAt(steps, 2)?.region, buttonOf(steps[2]), buttonOf(steps[0])]).toEqual(['log', 'Heal', undefined]);
+  expect(subjectAt(steps, 2)?.region).toBe('log');
+  expect(buttonOf({ steps, at: 2, where: 'step' })).toBe('Heal');
+  expect(buttonOf({ steps, at: 2, where: 'step', reviewed: 0 })).toBeUndefined();
+  expect(buttonOf({ steps, at: 0, where: 'step' })).toBeUndefined();
   expect(answerAt({ steps, at: 2, chosen: new Map([[0, 1]]) })).toBe(1);
   expect(nextAnnotationTime(marks, 20)).toBe(30);
   expect(

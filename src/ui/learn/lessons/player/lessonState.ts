@@ -1,6 +1,6 @@
 /** The position in a lesson: its current step and the chosen answers. Pure. */
 
-import type { Question, SavedRun } from '../../../../workers/index.ts';
+import type { Mark, Question, SavedRun } from '../../../../workers/index.ts';
 import type { LessonActivity, LessonPlace } from '../../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
@@ -71,8 +71,18 @@ export function isHandedOver({ lesson, steps, at, where }: LessonState): boolean
   return lesson.try !== undefined && steps[at]?.type === 'end' && where === 'branch';
 }
 
+export type StepPosition = Pick<LessonState, 'steps' | 'at' | 'where' | 'reviewed'>;
+
+/** The label of the primary button, if that button performs an action which the shown step names. */
+export function buttonOf(position: StepPosition): Mark['text'] | undefined {
+  if (position.where !== 'step' || returnsToEnding(position)) return undefined;
+  const step = position.steps[position.at];
+  if (step?.type === 'explain') return step.mark.reveal?.button;
+  return step?.type === 'caption' && step.mark.type === 'caption' ? step.mark.button : undefined;
+}
+
 /** At the explanation of a question under review, Next returns to the ending. */
-export function returnsToEnding({ steps, at, where, reviewed }: LessonState): boolean {
+export function returnsToEnding({ steps, at, where, reviewed }: StepPosition): boolean {
   return where === 'step' && steps[at]?.type === 'explain' && questionStepBefore(steps, at) === reviewed;
 }
 

@@ -43,12 +43,6 @@ export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | u
   return subjectOf({ of, show: nextView ?? show });
 }
 
-/** The label of the primary button, if the step names its action. */
-export function buttonOf(step: PlayerStep | undefined): Mark['text'] | undefined {
-  if (step?.type === 'explain') return step.mark.reveal?.button;
-  return step?.type === 'caption' && step.mark.type === 'caption' ? step.mark.button : undefined;
-}
-
 export function usesStore(steps: readonly PlayerStep[]): boolean {
   return steps.some((_, at) => subjectAt(steps, at)?.region === 'store');
 }
