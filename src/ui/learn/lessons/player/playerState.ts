@@ -25,7 +25,9 @@ export function createLessonStore(): LessonStore {
 export interface Load {
   readonly target: LessonState;
   /** Defined if a lesson is being opened, and undefined for another run of the open one. */
-  readonly start: LessonStart | undefined;
+  readonly start?: LessonStart;
+  /** For another run of the open lesson, these changes are applied to the position that is current when the run is ready. */
+  readonly changes?: Partial<LessonState>;
   readonly sinceMs: number;
 }
 

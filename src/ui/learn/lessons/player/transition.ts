@@ -1,14 +1,6 @@
 /** The lesson player's state machine: a state and an event give the next state and its effects. Pure. */
 import { unreachable } from '../../../../base/index.ts';
-import {
-  isHandedOver,
-  isInScene,
-  type LessonStart,
-  type LessonState,
-  lastStepOf,
-  returnsToEnding,
-  withEarlierAnswers,
-} from './lessonState.ts';
+import { isHandedOver, isInScene, type LessonState, lastStepOf, returnsToEnding, withEarlierAnswers } from './lessonState.ts';
 import type { LessonEvent, Load, Playback, PlayerEffect, PlayerEvent, PlayerState, Transition } from './playerState.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 
@@ -39,7 +31,7 @@ function handle(state: PlayerState, event: PlayerEvent, playback: Playback): Tra
     case 'open':
       return event.start.isPreview && isOpen(state) && showsSceneOf(state.current, event.target)
         ? goTo(change(state, { isAutoplay: false }), event.target.at, playback, false)
-        : load(state, event.target, playback, event.start);
+        : load(state, { target: event.target, start: event.start }, playback);
     case 'enter': {
       const entered = { ...state, current: event.target, skip: undefined };
       return event.seeks ? show(entered, event.target.at, playback) : follow(entered, playback);
@@ -78,10 +70,11 @@ function handleInLesson(state: OpenState, event: LessonEvent, playback: Playback
     case 'taskDone':
       return to(change(state, { doneTaskCount: current.doneTaskCount + 1 }));
     case 'startChallenge':
-      return current.lesson.challenge === undefined ? to(state) : load(state, { ...current, where: 'challenge' }, playback);
+      if (current.lesson.challenge === undefined) return to(state);
+      return loadInLesson(state, { at: current.at, where: 'challenge', doneTaskCount: 0 }, playback);
     case 'returnToLesson':
       if (isInScene(current)) return to(change(state, { isTakenOver: false }));
-      if (isHandedOver(current)) return loadScene(state, current.at - 1, playback);
+      if (isHandedOver(current)) return loadScene(state, current.at - 1, playback, { doneTaskCount: 0 });
       return current.where === 'branch' && event.hasLessonBranch
         ? to(state, { type: 'showLessonBranch' })
         : loadScene(state, current.at, playback);
@@ -124,7 +117,7 @@ function review(state: OpenState, step: number, playback: Playback): Transition 
   const { current } = state;
   const chosen = new Map(current.chosen);
   if (current.assigned === undefined) chosen.delete(step);
-  return load(change(state, { isAutoplay: false }), { ...current, at: step, where: 'between', chosen, reviewed: step }, playback);
+  return loadInLesson(change(state, { isAutoplay: false }), { at: step, where: 'between', chosen, reviewed: step }, playback);
 }
 
 /** A press while another lesson or the challenge is starting was meant for that one. */
@@ -203,14 +196,18 @@ function choose(state: OpenState, { answer, committed }: EventOf<'choose'>, play
   return committed?.has(current.at) === false ? also(played, { type: 'commitAnswer', state: current, answer }) : played;
 }
 
-function loadScene(state: OpenState, at: number, playback: Playback): Transition {
+function loadScene(state: OpenState, at: number, playback: Playback, changes?: Partial<LessonState>): Transition {
   const awaited = awaitedLoad(state, playback);
   const isRepeated = awaited?.target.at === at && awaited.target.where === 'between' && awaited.start === undefined;
-  return isRepeated ? to(state) : load(state, { ...state.current, at, where: 'between' }, playback);
+  return isRepeated ? to(state) : loadInLesson(state, { ...changes, at, where: 'between' }, playback);
 }
 
-function load(state: PlayerState, target: LessonState, { nowMs }: Playback, start?: LessonStart): Transition {
-  const started = { target, start, sinceMs: nowMs };
+function loadInLesson(state: OpenState, changes: Partial<LessonState>, playback: Playback): Transition {
+  return load(state, { target: { ...state.current, ...changes }, changes }, playback);
+}
+
+function load(state: PlayerState, request: Omit<Load, 'sinceMs'>, { nowMs }: Playback): Transition {
+  const started = { ...request, sinceMs: nowMs };
   // The user's own run plays until it is replaced, so that it plays again afterwards.
   const pause = isOpen(state) ? [{ type: 'pause' } as const] : [];
   return to({ ...state, load: started }, ...pause, { type: 'load', load: started });
@@ -222,16 +219,10 @@ function showLoaded(state: PlayerState, { load, opened }: EventOf<'loaded'>): Tr
 }
 
 /** The user may have answered a question or stopped autoplay while the run started. */
-function positionAfter({ current, previous }: PlayerState, { target, start }: Load): LessonState {
+function positionAfter({ current, previous }: PlayerState, { target, start, changes }: Load): LessonState {
   if (start?.step === 'stored') return withEarlierAnswers(target, current ?? previous);
   if (start !== undefined || current === undefined) return target;
-  return {
-    ...target,
-    chosen: target.reviewed === target.at ? target.chosen : current.chosen,
-    isTakenOver: false,
-    doneTaskCount: target.reviewed === undefined ? 0 : current.doneTaskCount,
-    isAutoplay: current.isAutoplay && isInScene(target),
-  };
+  return { ...current, ...changes, isTakenOver: false, isAutoplay: current.isAutoplay && isInScene(target) };
 }
 
 function awaitedLoad({ load }: PlayerState, { nowMs }: Playback): Load | undefined {
