@@ -32,12 +32,6 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const chosen = answerAt(current);
   const isFinal = current.assigned !== undefined && chosen !== undefined;
   const prompt = current.assigned ? messages.firstCounts : messages.choose;
-  function choose(answer: number): void {
-    // The options are about to disappear, and would take the keyboard focus with them.
-    if (document.activeElement?.matches('[data-answer]'))
-      document.querySelector<HTMLElement>('[data-action="nextInLesson"]')?.focus({ preventScroll: true });
-    player.choose(answer);
-  }
   return (
     <div className={styles.answers}>
       <MultipleChoice
@@ -45,7 +39,7 @@ export function AnswerChoices({ current, question }: QuestionProps) {
         chosen={chosen === undefined ? [] : [chosen]}
         isFinal={isFinal}
         status={isFinal ? messages.recorded(lettersOf(texts)[chosen] ?? texts[chosen] ?? '') : prompt}
-        onChoose={choose}
+        onChoose={player.choose}
       />
     </div>
   );

@@ -44,6 +44,10 @@ export function performEffect(app: AppServices, effect: PlayerEffect, dispatch: 
     }
     case 'focusAnswers':
       return document.querySelector<HTMLElement>('[data-answer]')?.focus();
+    case 'focusNext':
+      // The options are about to disappear, and would take the keyboard focus with them.
+      if (!document.activeElement?.matches('[data-answer]')) return undefined;
+      return document.querySelector<HTMLElement>('[data-action="nextInLesson"]')?.focus({ preventScroll: true });
     case 'commitAnswer': {
       const { assigned, steps, at } = effect.state;
       return assigned?.commit(questionSteps(steps).indexOf(at), effect.answer);

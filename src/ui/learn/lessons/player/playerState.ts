@@ -77,7 +77,7 @@ export type LessonEvent =
   | { readonly type: 'close' };
 
 export type PlayerEffect =
-  | { readonly type: 'play' | 'pause' | 'focusAnswers' | 'showLessonBranch' }
+  | { readonly type: 'play' | 'pause' | 'focusAnswers' | 'focusNext' | 'showLessonBranch' }
   | { readonly type: 'seek'; readonly time: number }
   /** Answered by `skipped`. */
   | { readonly type: 'skip'; readonly skip: Skip }

@@ -193,7 +193,8 @@ function choose(state: OpenState, { answer, committed }: EventOf<'choose'>, play
   if (current.where !== 'step' || step?.type !== 'ask' || step.mark.answers[answer] === undefined) return to(state);
   const chosen = new Map([...current.chosen, [current.at, answer], ...(committed ?? [])]);
   const played = next(change(state, { chosen }), false, playback);
-  return committed?.has(current.at) === false ? also(played, { type: 'commitAnswer', state: current, answer }) : played;
+  const focused = also(played, { type: 'focusNext' });
+  return committed?.has(current.at) === false ? also(focused, { type: 'commitAnswer', state: current, answer }) : focused;
 }
 
 function loadScene(state: OpenState, at: number, playback: Playback, changes?: Partial<LessonState>): Transition {
