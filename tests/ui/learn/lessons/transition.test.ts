@@ -262,3 +262,23 @@ test('Continue keeps the answers, and neither a preview nor a reload overwrites 
   if (target) page.send({ type: 'enter', target, seeks: false });
   expect([placeOf(page), page.progress.get('course')]).toEqual(['course step 1', 2]);
 });
+
+test('a review forgets its question’s answer only once its scene has loaded', () => {
+  const page = pageAt('course', 1);
+  page.choose(2);
+  page.send({ type: 'review', step: 1 });
+  expect(page.state.current?.chosen.get(1)).toBe(2);
+  page.finishLoad();
+  expect(page.state.current?.chosen.has(1)).toBe(false);
+});
+
+test.each([
+  [{ type: 'review', step: 1 }, 1],
+  [{ type: 'returnToLesson', hasLessonBranch: false }, 0],
+] as const)('after one task, %j leaves %i done', (event, doneTaskCount) => {
+  const page = pageAt('intro', 3);
+  page.send({ type: 'taskDone' });
+  page.send(event);
+  page.finishLoad();
+  expect(page.state.current?.doneTaskCount).toBe(doneTaskCount);
+});
