@@ -87,5 +87,6 @@ export const practice = {
   noCheckQuorum: 'As in Figure 2, this run has no CheckQuorum.',
   back: 'Back to practice',
   prerequisite: 'Lesson to take first: ',
+  finishedPrerequisite: 'Review the lesson: ',
   paused: 'Practice is paused.',
 };

@@ -80,5 +80,6 @@ export const practice: typeof english = {
   noCheckQuorum: '与论文图 2 一致，这个集群没有启用 CheckQuorum。',
   back: '返回练习',
   prerequisite: '建议先学：',
+  finishedPrerequisite: '复习课程：',
   paused: '练习已暂停。',
 };

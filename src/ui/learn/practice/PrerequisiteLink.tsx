@@ -1,8 +1,9 @@
-/** Names the lesson to take before an exercise, and opens it. */
+/** Names the lesson that prepares for an exercise, and opens it. */
 import { numberedTitle } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { readProgress } from '../../persistence/courseProgress.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { prerequisiteOf } from '../lessons/prerequisites.ts';
 import { chosenPath } from '../lessons/storedPath.ts';
@@ -19,13 +20,14 @@ export function PrerequisiteLink({ kind, onLeave }: PrerequisiteLinkProps) {
   const texts = useMessages().practice;
   const language = useLanguage();
   const lesson = prerequisiteOf(kind);
+  const isDone = readProgress()[lesson.id]?.isDone;
   function open(): void {
     onLeave();
     void openLesson(app, lesson.id, { step: 'stored' });
   }
   return (
     <button type="button" className={styles.link} data-prerequisite={lesson.id} onClick={open}>
-      {texts.prerequisite}
+      {isDone ? texts.finishedPrerequisite : texts.prerequisite}
       <u>{numberedTitle(lesson, language, chosenPath())}</u>
     </button>
   );
