@@ -43,12 +43,12 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const hasEnding = isHandedOver(current);
   const sections = lesson.id === INTRO_ID && !hasEnding ? sectionsReached(current) : [];
   const section = sections.at(-1)?.[language];
-  const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language)) : '';
+  const isProjected = useArrangement((shown) => shown.isProjected);
+  const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language, !isProjected)) : '';
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
   useFocus(container, hasEnding, isTakenOver || where === 'branch');
   const form = useTextForm();
-  const isProjected = useArrangement((shown) => shown.isProjected);
   return (
     <section
       ref={container}

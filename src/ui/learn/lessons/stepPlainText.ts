@@ -10,6 +10,7 @@ export function stepPlainText(
   current: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen' | 'doneTaskCount'>,
   messages: Messages,
   language: Language,
+  hasScore: boolean,
 ): string {
   const step = current.steps[current.at];
   if (step === undefined) return '';
@@ -39,7 +40,7 @@ export function stepPlainText(
       const task = lesson.try?.[doneTaskCount];
       if (task?.done !== undefined) return `${messages.lessons.tasks(doneTaskCount, lesson.try?.length ?? 0)}. ${translate(task)}`;
       const result = resultOf(current);
-      const score = result.answeredCount > 0 ? messages.lessons.score(result) : '';
+      const score = hasScore && result.answeredCount > 0 ? messages.lessons.score(result) : '';
       return [messages.lessons.ended(translate(lesson.title)), translate(lesson.summary ?? ''), score].filter(Boolean).join(' ');
     }
     default:

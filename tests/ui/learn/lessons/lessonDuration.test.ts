@@ -23,7 +23,7 @@ async function timeFor(id: string, language: Language): Promise<number> {
   );
   return steps.reduce((sum, step, at) => {
     const waitMs = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
-    const text = stepPlainText({ lesson, steps, at, chosen, doneTaskCount: lesson.try?.length ?? 0 }, messages, language);
+    const text = stepPlainText({ lesson, steps, at, chosen, doneTaskCount: lesson.try?.length ?? 0 }, messages, language, true);
     return sum + waitMs + readingTime(text) + (step.type === 'ask' ? THINKING : 0);
   }, VOTE);
 }
