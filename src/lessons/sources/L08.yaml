@@ -14,14 +14,14 @@ scenario:
     3: {terms: [1, 1], term: 2, vote: 2, commit: 2}
 steps:
   - say:
-      en: "Each cell shows its entry’s term. n1 led term 1, but its entries 3 and 4 reached nobody else."
-      zh: "格子里的数字是条目的任期。n1 曾是任期 1 的 Leader，它的条目 3、4 没能复制出去。"
+      en: "Each cell shows its entry’s term. n1 led term 1, then n2 led term 2. From entry 3 on, nothing was replicated."
+      zh: "格子里的数字是条目的任期。n1、n2 先后是任期 1、2 的 Leader，从条目 3 起都没能复制出去。"
     of: log
     draw: [links, roles, terms, log, commit, messageLabels]
   - expect: leader() == 0 && termAt(n2, 3) == 2
   - say:
-      en: "n2 led term 2 and wrote its own entry 3, which also reached nobody. Now there is no leader."
-      zh: "n2 曾是任期 2 的 Leader，它写的条目 3 也没能复制出去。现在没有 Leader。"
+      en: "Nobody leads now. Voters refuse a log that is less *up-to-date* than theirs, such as one last written by an earlier leader."
+      zh: "现在没有 Leader。若对方的日志*比自己的旧*（如末尾条目出自更早的 Leader），节点就拒绝投票。"
     of: log
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
@@ -48,8 +48,8 @@ steps:
   - do: wait 20ms
   - expect: leader() == 0 && term(n1) == 2 && role(n2) == follower
   - say:
-      en: "n1 sends PreVote first, and n2 says no. n2’s log is shorter, but more *up-to-date*: it ends with term 2."
-      zh: "n1 先发出 PreVote，被 n2 拒绝了。n2 的日志虽短，却*比对方的新*：末尾条目属于任期 2。"
+      en: "n1 sends PreVote first, and n2 says no. n2’s log is shorter, but more up-to-date: it ends with term 2."
+      zh: "n1 先发出 PreVote，被 n2 拒绝了。n2 的日志虽短，却比对方的新：末尾条目属于任期 2。"
     id: voteRejected
     of: stage
     draw: [+votes]
@@ -164,13 +164,13 @@ steps:
       - text: {en: "n3 wins, and one member refuses", zh: "n3 当选，只有一个节点拒绝"}
         isRight: true
         why:
-          en: "Only n1 refuses: its log ends with the same term, but a higher index. The other four are a majority."
-          zh: "只有 n1 拒绝：末尾任期相同，而它的索引更大。其余 4 票已构成多数派。"
+          en: "Only n1 refused: before n3’s no-op, both logs ended with term 2, and n1’s was longer. The other four are a majority."
+          zh: "只有 n1 拒绝：n3 追加空条目之前，两者的末尾任期都是 2，而 n1 的日志更长。其余 4 票已构成多数派。"
   - until: leader() > 0
   - do: wait 3ms
   - expect: leader() == n3 && count(n => vote(n) == n3) == 4 && vote(n1) == 0
   - reveal:
-    of: stage
+    of: log
     draw: [+votes]
   - until: all(n => commit(n) == 3)
   - expect: all(n => terms(n) == 123)
