@@ -76,8 +76,8 @@ steps:
       - text: {en: "Two events, both at revision 5", zh: "2 个事件，都在 revision 5"}
         isRight: true
         why:
-          en: "One request makes one revision, but job1 and job2 each have a DELETE event. With the PUT, that is three events."
-          zh: "一个请求只产生一个 revision，但 job1 和 job2 各有一个 DELETE 事件。加上之前的 PUT，共 3 个。"
+          en: "One request makes one revision, but job1 and job2 each have a DELETE event. On the watch’s line, the two share one dot."
+          zh: "一个请求只产生一个 revision，但 job1 和 job2 各有一个 DELETE 事件。在 watch 的横线上，两者合为一个圆点。"
   - do: [alice@n1$ del /cron/jobs/ --prefix, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2' && rev(n2) == 5 && waits(w)
   - reveal:
