@@ -3,12 +3,13 @@ chapter: 1
 minutes: 9
 clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
 summary: {en: "A write needs a majority: three members survive one crash, but after two, no put gets OK.", zh: "写入需要多数派：3 个节点宕机 1 个仍可用，宕机 2 个就收不到 OK 了。"}
+# Reviewing a question resets the cluster, so no task may depend on the one before it.
 try:
   - text: {en: "Type `get pet`{prompt} at the prompt of etcdctl, etcd’s command line, and press Enter.", zh: "在 etcd 的命令行（etcdctl）里输入 `get pet`{prompt}，再按回车。"}
     done: outcome(get) == "ok"
   - text: {en: "Crash the leader. Who takes over?", zh: "让 Leader 宕机，看看谁来接任。"}
     done: did(stop) >= 2 && term(leader()) > 3
-  - text: {en: "Crash a second member (not n1: the prompt uses it), then try `put pet dog`{prompt}. Do you get OK?", zh: "再让一个节点宕机（别选 n1，命令行连着它），然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
+  - text: {en: "Crash all members but n1 (the prompt uses it), then try `put pet dog`{prompt}. Do you get OK?", zh: "让 n1 以外的节点都宕机（命令行连着 n1），然后试试 `put pet dog`{prompt}。还能收到 OK 吗？"}
     done: count(n => true) <= 1 && outcome(put) == "failed" && role(asked(put)) != stopped
 # Each `id` begins a section, which INTRO_SECTIONS in src/lessons/course.ts names.
 # The values are not colours, which a beginner would take for those of the terms.
@@ -58,8 +59,8 @@ steps:
       - text: {en: "Only the second", zh: "只有第二次"}
         isRight: true
         why:
-          en: "Your read failed while n1 was down. After the restart, the app got `pet=cat` from the disk. To avoid the gap, we need more servers."
-          zh: "n1 宕机时你读不到；重启后，应用读到了磁盘上的 `pet=cat`。想让服务不中断，就得多用几台服务器。"
+          en: "The first read failed while n1 was down. After the restart, the second got `pet=cat` from the disk. To avoid the gap, we need more servers."
+          zh: "n1 宕机时，第一次读取失败；重启后，第二次读到了磁盘上的 `pet=cat`。想让服务不中断，就得多用几台服务器。"
   - do: whileDown = you@n1$ get pet
   - until: failed(whileDown)
   - do: start n1

@@ -30,8 +30,10 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
   const ownActions = isHandedOver(current) ? actions : actions.slice(1);
   const isFinished = lesson.try?.[doneTaskCount]?.done === undefined;
   const isCompact = useTextForm() === 'compact';
-  // A review replaces the cluster, on which the tasks build. On a phone, an open task also needs the room.
-  const canReview = isFinished || (doneTaskCount === 0 && !isCompact);
+  const isHalfDone = !isFinished && doneTaskCount > 0;
+  // A review resets the cluster. The introduction's tasks allow for that, but those of another lesson may build on each other.
+  const canReview = !isHalfDone || lesson.id === INTRO_ID;
+  const isShortOfRoom = isCompact ? !isFinished : isHalfDone;
 
   function startPath(path: PathId): void {
     pathChoice.write(path);
@@ -48,7 +50,7 @@ export function LessonEnd({ current, isBrief }: { readonly current: LessonState;
           <InlineMarkup>{localize(language, summary)}</InlineMarkup>
         </p>
       )}
-      <LessonScore current={current} canReview={canReview} />
+      <LessonScore current={current} canReview={canReview} isCollapsed={isShortOfRoom} />
       {ownActions.length > 0 && (
         <div className={styles.actions}>
           <PracticeButton lessonId={lesson.id} />
