@@ -19,6 +19,7 @@ import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
 import { recordedRow } from './fold/rowStore.ts';
 import type { Recording } from './fold/traceRecording.ts';
+import { groupsAcross } from './frame/links.ts';
 import { contenderOf, type LockContender, type LockStep, nextStepOf } from './frame/lockContenders.ts';
 import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
@@ -90,7 +91,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = recording.actions.get(row.ref);
-      const event = action === undefined ? undefined : eventOf(asTyped(state, action), row.time);
+      const event = action === undefined ? undefined : eventOf(state, asTyped(state, action), row.time);
       if (event !== undefined) state.events.push(asPartOfMove(event, state.events.at(-1)));
       if (action?.type === 'workload' && action.rate > 0) state.workload ??= [];
       if (action?.type === 'crash') state.crashed.add(action.member);
@@ -229,13 +230,23 @@ function currentSegment({ segments, current }: TimelineBuilder, member: number):
   return segments[current[member - 1] ?? -1];
 }
 
-function eventOf(action: Action, time: number): TimelineEvent | undefined {
+function eventOf(state: TimelineBuilder, action: Action, time: number): TimelineEvent | undefined {
   const description = describeAction(action);
   if (description === undefined || action.type === 'cancel') return undefined;
   const event = { time, action: description, text: description.text };
   if (action.type === 'call') return { ...event, kind: 'call', fault: false, members: action.endpoints };
   const members = 'links' in action ? membersOf(action.links) : description.members;
-  return { ...event, kind: kindOf(action), fault: isHarmful(action), members };
+  const is = makesThreeOrMoreGroups(state, action) ? 'split' : description.is;
+  return { ...event, action: { ...description, is }, kind: kindOf(action), fault: isHarmful(action), members };
+}
+
+/** The journal records such a partition as a plain cut, so only its links identify it. */
+function makesThreeOrMoreGroups({ current, segments }: TimelineBuilder, fault: Fault): boolean {
+  if (fault.type !== 'cut') return false;
+  // A removed member keeps its lane, where it counts as stopped.
+  const running = current.flatMap((at, i) => (segments[at]?.role === 'stopped' ? [] : i + 1));
+  const members = new Set([...running, ...membersOf(fault.links)]);
+  return groupsAcross(fault.links, [...members]).length > 2;
 }
 
 /**

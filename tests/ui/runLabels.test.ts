@@ -18,6 +18,7 @@ import {
   withSwitches,
 } from '../../src/sim/index.ts';
 import { describeCallState, describeResult } from '../../src/ui/core/format/describeCall.ts';
+import { linksAcross } from '../../src/ui/core/run/linkLists.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
 import {
   bandLeaderAt,
@@ -122,6 +123,15 @@ it.each(['healed', 'election'] as const)('ends a term’s leadership when its le
   const band = bands.find(({ term }) => term === leaderSegment?.term);
   const end = leaderSegment?.to ?? 0;
   expect([end - 1, end].map((time) => band && bandLeaderAt(band, time))).toEqual([1, 0]);
+});
+
+it.each([
+  ['split', [[1, 2], [3, 4], [5]]],
+  ['cut', [[1], [2], [3]]],
+])('has a %s on the timeline of five members for the links between %j', (expected, groups) => {
+  const action: Action = { type: 'cut', cause: 'hand', links: linksAcross(groups) };
+  const run = open(freshScenario(5, 1), [{ at: SECOND, order: 0, action }], 2 * SECOND);
+  expect(run.timeline().events).toMatchObject([{ kind: 'cut', action: { is: expected } }]);
 });
 
 it('finds the first difference of two runs in a commit index, long before their roles differ', async () => {
