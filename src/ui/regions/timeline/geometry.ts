@@ -193,11 +193,12 @@ export function placeLabels(
 export function placeTime(
   head: number,
   width: number,
-  rowWidth: number,
+  row: Pick<Plot, 'left' | 'right'>,
   pins: readonly (readonly [number, number])[],
   markerXs: readonly number[],
 ): number {
-  const isVisible = (x: number) => x > 0 && x + width <= rowWidth && !pins.some(([left, right]) => left < x + width && right > x);
+  const isVisible = (x: number) =>
+    x > row.left && x + width <= row.right && !pins.some(([left, right]) => left < x + width && right > x);
   const distance = (x: number) => Math.abs(x + width / 2 - head) - width / 2;
   const sides = [head + 12, head - 12 - width].filter(isVisible);
   return (

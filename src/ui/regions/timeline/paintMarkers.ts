@@ -10,7 +10,7 @@ import {
   type TimelineLabelRequest,
   xOf,
 } from './geometry.ts';
-import { labelledLeader } from './timelineLabels.ts';
+import { eventRank, labelledLeader } from './timelineLabels.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 interface Marker {
@@ -79,8 +79,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
       label: {
         x: xOf(plot, event.time),
         texts: view.messages.event(event),
-        // Nothing covers a fault; a term's label may cover any other marker.
-        rank: event.fault ? 3 : event.kind === 'call' && event !== view.request ? 0 : 1,
+        rank: eventRank(event, view.request),
         side: event.fault ? 'left' : 'right',
         gap: 9,
       },
@@ -115,7 +114,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   const timeX = placeTime(
     head,
     timeWidth,
-    view.width,
+    { left: plot.left, right: view.width },
     pins,
     markers.map(({ label }) => label.x),
   );

@@ -1,7 +1,14 @@
 /** The translated labels of the timeline's bands and events. */
 import { truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
-import { bandLeaderAt, latestViolation, type TermBand, type Violation, violationTimes } from '../../../view/index.ts';
+import {
+  bandLeaderAt,
+  latestViolation,
+  type TermBand,
+  type TimelineEvent,
+  type Violation,
+  violationTimes,
+} from '../../../view/index.ts';
 import type { TimelineLabels, ViolationMarker } from './timelineView.ts';
 
 export function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
@@ -29,6 +36,16 @@ export function labelledLeader(bands: readonly TermBand[], index: number, from: 
   if (band.leader > 0) return bandLeaderAt(band, from);
   const led = bands.findLast(({ leader }, i) => i < index && leader > 0);
   return band.from === bands[0]?.from || (led !== undefined && bandLeaderAt(led, Math.max(from, band.from)) > 0) ? undefined : 0;
+}
+
+/**
+ * The label of a higher rank is placed first. Nothing covers a fault, and a term's label may cover any other marker. Requests rank
+ * lowest, except for `featured` and for a leadership transfer, which explains the term that follows it.
+ */
+export function eventRank(event: TimelineEvent, featured: TimelineEvent | undefined): number {
+  if (event.fault) return 3;
+  const isOrdinaryRequest = event.kind === 'call' && event !== featured && !event.text.startsWith('move-leader');
+  return isOrdinaryRequest ? 0 : 1;
 }
 
 /** One marker for each instant at which an invariant was first violated. */

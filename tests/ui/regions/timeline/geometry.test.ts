@@ -137,7 +137,7 @@ it('places the playhead’s time clear of pins, and of markers where it can', ()
     placeTime(
       head,
       40,
-      500,
+      { left: 36, right: 500 },
       pins.map((x) => [x, x + 24]),
       markers,
     );
@@ -145,6 +145,7 @@ it('places the playhead’s time clear of pins, and of markers where it can', ()
   expect(place(200, [], [220])).toBe(148);
   expect(place(200, [200], [170])).toBe(148);
   expect(place(200, [160, 200], [])).toBe(228);
+  expect(place(60, [60], []), 'the button before the row stays free').toBe(88);
   expect(place(490, [450], [])).toBe(406);
 });
 

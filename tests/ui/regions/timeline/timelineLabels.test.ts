@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { labelledLeader, timelineLabels } from '../../../../src/ui/regions/timeline/timelineLabels.ts';
+import { eventRank, labelledLeader, timelineLabels } from '../../../../src/ui/regions/timeline/timelineLabels.ts';
 
 test('the shortest label of a band still says "term"', () => {
   expect(timelineLabels(ENGLISH, ['n1', 'n2']).band(3, 2)).toEqual(['term 3: leader n2', 'term 3']);
@@ -15,4 +15,9 @@ test('"no leader" is said neither of the initial term nor while an earlier leade
     'term 9',
     'term 10: no leader',
   ]);
+});
+
+test('a leadership transfer is labelled in preference to other requests', () => {
+  const rankOf = (text: string): number => eventRank({ time: 0, kind: 'call', fault: false, members: [1], text }, undefined);
+  expect(rankOf('move-leader')).toBeGreaterThan(rankOf('put a 1'));
 });
