@@ -11,9 +11,11 @@ import type { ApiRequest } from '../../../../src/engine/server/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { WatchAndLeaseCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { MIN_TERM_RADIUS, memberSizes } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
 import { StageA11y } from '../../../../src/ui/regions/stage/StageA11y.tsx';
@@ -93,6 +95,16 @@ it.each([
   for (const follower of followers) expect(follower).toContain('term 1');
   expect(textsAt(at - 5)[1]).toContain('pre-candidate');
   expect(textsAt(4_000)[1]).toContain('term 2');
+});
+
+it.each([1, 1.25])('keeps the term inside the ring of the smallest member that holds it, at scale %d', (scale) => {
+  const layout = { ...layoutStage(3, { width: 700, height: 500 }), ...memberSizes(MIN_TERM_RADIUS * scale, scale, 'narrow') };
+  const term = draw(open(3, CRASH, 4_000), layout)[1]?.querySelector('[data-member-term]');
+  expect(term?.textContent).toBe('term 2');
+  const attribute = (name: string): number => Number(term?.querySelectorAll('text')[1]?.getAttribute(name));
+  const right = attribute('x') + textWidth('2', { ...layout, fontSize: attribute('font-size') }, 500);
+  const ringWidth = 2;
+  expect(Math.hypot(right, attribute('y'))).toBeLessThan(layout.radius - ringWidth);
 });
 
 it('has a value below each running member only once some member has the key, and marks an old one', () => {

@@ -19,12 +19,16 @@ export function LeaderMark({ layout, band }: { readonly layout: RingLayout; read
   );
 }
 
-/** The line of the term inside a member, px. Its baseline is relative to the centre, and its width that of the disc there. */
+/** The distance that the term keeps from the edge of a member, which includes the stroke of its ring; px. */
+const TERM_INSET = 3;
+
+/** The line of the term inside a member, px. Its baseline is relative to the centre, and its width is the room in the ring there. */
 export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
   // Text is at least 16 px in presentation mode.
   const fontSize = round(Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.32));
-  const baseline = round(fontSize * 0.55 + radius * 0.2);
-  return { fontSize, baseline, width: 2 * Math.sqrt(radius ** 2 - (baseline - fontSize * 0.3) ** 2) };
+  // In a small member, the line moves up to where the disc is wider.
+  const baseline = round(Math.min(fontSize * 0.55 + radius * 0.2, radius * 0.39));
+  return { fontSize, baseline, width: 2 * Math.sqrt((radius - TERM_INSET) ** 2 - baseline ** 2) };
 }
 
 interface NameProps {
