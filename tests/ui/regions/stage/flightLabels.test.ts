@@ -6,13 +6,20 @@
 import { describe, expect, test } from 'vitest';
 import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
-import { labelRectAt } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
+import { labelRectAt, leaderLine } from '../../../../src/ui/regions/stage/canvas/paintLabels.ts';
 import { groupFlights, readableFlights } from '../../../../src/ui/regions/stage/flightLabels/groupFlights.ts';
 import { createLabeller, MAX_LABELS } from '../../../../src/ui/regions/stage/flightLabels/labeller.ts';
+import { flightPosition } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
 import { layoutStage, linkSegment, scissorsPosition } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { coversMember } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { placeNetwork } from '../../../../src/ui/regions/stage/geometry/networkPicture.ts';
-import { distanceTo, grow, rectCrossesSegment, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import {
+  distanceTo,
+  distanceToSegment,
+  grow,
+  rectCrossesSegment,
+  rectsOverlap,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import type { Flight, Frame } from '../../../../src/view/index.ts';
 import { cutLinks, flightOf, quietFrame } from '../../../view/buildFrame.ts';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -165,4 +172,18 @@ test.each([2, 3, 4, 5])('the refusal of n%i does not lie on another voter’s li
     const others = [2, 3, 4, 5].filter((voter) => voter !== from);
     expect(rects.map((rect) => others.filter((voter) => rectCrossesSegment(rect, linkSegment(layout, 1, voter))))).toEqual([[]]);
   }
+});
+
+test.each([165, 221])('a label’s line crosses no member on a phone’s stage of %i px', (height) => {
+  const layout = layoutStage(5, { width: 390, height }, 42);
+  const lines = FRAMES.filter((_, i) => i % 5 === 0).flatMap((frame) => {
+    const { barriers } = placeNetwork(frame, layout);
+    return createLabeller(layout, [], ENGLISH)(frame, frame.time, 0).flatMap(({ label, flights }) => {
+      const flight = flights.find(({ id }) => id === label?.flight);
+      const mark = flight && flightPosition(flight, frame.time, layout, barriers, true);
+      return label && mark ? leaderLine(labelRectAt(label, frame.time), mark) : [];
+    });
+  });
+  expect(lines.length).toBeGreaterThan(30);
+  expect(lines.filter((line) => layout.members.some((member) => distanceToSegment(line, member) < layout.radius))).toEqual([]);
 });

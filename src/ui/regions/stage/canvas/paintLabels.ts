@@ -1,6 +1,7 @@
 /** Paints the labels of messages, which `../flightLabels` has placed. */
+import { clamp } from '../../../../base/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { along, type Box, type Point, type Rect } from '../geometry/primitives.ts';
+import { along, type Box, type Point, type Rect, type Segment } from '../geometry/primitives.ts';
 import { box, line, type Pen } from './glyphShapes.ts';
 
 /** The label's top left corner at a virtual time. */
@@ -39,11 +40,15 @@ export function labelRectAt({ start, end, width, height }: FlightLabel, time: nu
 }
 
 /** A line from a label to its mark, which is painted over its end. */
-export function paintLeaderLine(pen: Pen, { x, y, width, height }: Rect, mark: Point, colour: string): void {
-  const nearest = (value: number, min: number, size: number) => Math.max(min + 4, Math.min(min + size - 4, value));
+export function leaderLine({ x, y, width, height }: Rect, mark: Point): Segment {
+  return { from: mark, to: { x: clamp(mark.x, x + 4, x + width - 4), y: clamp(mark.y, y + 4, y + height - 4) } };
+}
+
+export function paintLeaderLine(pen: Pen, rect: Rect, mark: Point, colour: string): void {
+  const { from, to } = leaderLine(rect, mark);
   pen.strokeStyle = colour;
   pen.lineWidth = 1.5;
-  line(pen, [mark.x, mark.y], [nearest(mark.x, x, width), nearest(mark.y, y, height)]);
+  line(pen, [from.x, from.y], [to.x, to.y]);
 }
 
 /** @param term that of its message */

@@ -5,7 +5,7 @@
 import { type Flight, memoize } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { isReply } from '../canvas/messageMarks.ts';
-import { type FlightLabel, labelRectAt, labelRowHeight } from '../canvas/paintLabels.ts';
+import { type FlightLabel, labelRectAt, labelRowHeight, leaderLine } from '../canvas/paintLabels.ts';
 import { isClear, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { crownAndTextRect } from '../geometry/memberBounds.ts';
@@ -14,6 +14,7 @@ import {
   centreOf,
   crossing,
   distanceTo,
+  distanceToSegment,
   grow,
   meanOf,
   offsetOf,
@@ -110,7 +111,10 @@ export function placeFlightLabel(
         const stops = samples.map(({ time, mark, labels }) => {
           const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
           const spaced = grow(rect, MARGIN[mode]);
-          const isFree = isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect) && !coversCut(rect, scene);
+          const isFree =
+            isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect) &&
+            !coversCut(rect, scene) &&
+            !crossesMember(leaderLine(rect, mark), layout);
           return isFree && !labels.some((other) => rectsOverlap(spaced, other)) ? { time, x: rect.x, y: rect.y } : undefined;
         });
         const [start, end] = longestRun(stops);
@@ -144,6 +148,15 @@ function coversCut(rect: Rect, { layout, walls, cutMarks }: FlightLabelScene): b
   return (
     walls.some((wall) => rectCrossesSegment(spaced, wall)) || cutMarks.some((mark) => distanceTo(rect, mark) < CUT_MARK_RADIUS)
   );
+}
+
+/** Whether a label's line crosses a member, or the crown or term above it. A mark that lies on those leaves the line no choice. */
+function crossesMember(line: Segment, layout: StageLayout): boolean {
+  return layout.members.some((member) => {
+    const above = crownAndTextRect(layout, member);
+    const touchesRing = distanceToSegment(line, member) < layout.outer + 2;
+    return touchesRing || (distanceTo(above, line.from) > 0 && rectCrossesSegment(above, line));
+  });
 }
 
 /** The copies that may carry the label, starting with the one that has it. */
