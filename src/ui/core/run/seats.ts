@@ -26,7 +26,7 @@ const MAX_ROOMY_RING = 5;
 interface Seating {
   /** The ordinals, clockwise from the top. */
   readonly seats: readonly number[];
-  /** The neighbours on one side of the first wall, which needs room between the members. Empty without a partition. */
+  /** The neighbours on one side of the first wall, which needs room between the members. Empty if the ring stays regular. */
   readonly side: readonly number[];
 }
 
@@ -45,6 +45,9 @@ export function seatingOf(ordinals: readonly number[], partitions: Partitions): 
   const [first = []] = steps;
   const isCrowded = ordinals.length > MAX_ROOMY_RING && first.length > 2 && first.some((group) => countArcs(ordinals, group) > 1);
   const seats = steps.reduce(seatedApart, isCrowded ? first.flat() : ordinals);
+  // Members that sit within another group have walls on several sides, and a wider gap for one wall would narrow the others.
+  const isNested = steps.at(-1)?.some((group) => countArcs(seats, group) > 1);
+  if (isNested && ordinals.length <= MAX_ROOMY_RING) return { seats, side: [] };
   const candidates = steps.flatMap((groups) => (groups.length > 2 ? groups.toSorted((a, b) => b.length - a.length) : groups));
   return { seats, side: candidates.find((group) => countArcs(seats, group) === 1) ?? [] };
 }

@@ -109,9 +109,7 @@ describe.each([
         return walls.some((wall) => rectCrossesSegment(role, wall));
       });
     });
-    // On a phone, this partition's wall passes too close to the middle of a role.
-    const withoutRoom = width < 400 ? ['1,2,4 | 3 | 5'] : [];
-    expect(crossed.map((groups) => groups.join(' | '))).toEqual(withoutRoom);
+    expect(crossed.map((groups) => groups.join(' | '))).toEqual([]);
   });
 
   test.each([5, 7, 9])('a partition of %i members by one action has walls in place of all its cuts', (count) => {
