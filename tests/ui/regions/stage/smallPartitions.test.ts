@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { between, createPrng, pick } from '../../../../src/base/index.ts';
 import { stage } from '../../../../src/i18n/en/stage.ts';
+import { seatingOf } from '../../../../src/ui/core/run/seats.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { leaderMarkRect, roleLineHeight } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
@@ -9,6 +10,7 @@ import { grow, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/pr
 import { moveButtonRects } from '../../../../src/ui/regions/stage/walls/moveButtonRects.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
 import { seedsOf } from '../../../scale.ts';
+import { parseGroups, partitionFrame, upTo } from './partitions.ts';
 import { drawPartition } from './randomPartition.ts';
 
 test('move buttons and the labels of islands cover neither a term nor each other', () => {
@@ -33,4 +35,14 @@ test('move buttons and the labels of islands cover neither a term nor each other
     );
   });
   expect(problems.flat()).toEqual([]);
+});
+
+test.each(['12|3|4|5', '124|3|5', '12|3|45'])('every group of %s has a label, with the console open or closed', (groups) => {
+  const frame = partitionFrame(parseGroups(groups));
+  const { seats, side } = seatingOf(upTo(5), frame.walls);
+  for (const height of [221, 332]) {
+    const layout = withLabels(chooseLayout({ ordinals: seats, side, box: { width: 390, height }, base: 42, charWidth: 1 }), true);
+    const { islands } = placePartition(frame, layout, stage);
+    expect(islands.filter(({ caption }) => caption === undefined)).toEqual([]);
+  }
 });

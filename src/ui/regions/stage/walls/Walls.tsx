@@ -73,7 +73,7 @@ export function IslandLabels({ islands, layout }: { readonly islands: readonly I
           aria-hidden="true"
         >
           <b>{label}</b>
-          {caption.form !== 'status' && (
+          {caption.form !== 'status' && caption.form !== 'letter' && (
             <span className={styles.dots}>
               {Array.from({ length: needed }, (_, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
@@ -81,7 +81,7 @@ export function IslandLabels({ islands, layout }: { readonly islands: readonly I
               ))}
             </span>
           )}{' '}
-          {caption.form !== 'brief' && ability !== 'uncertain' && (
+          {caption.form !== 'brief' && caption.form !== 'letter' && ability !== 'uncertain' && (
             <b className={styles.capability}>{messages.groupAbility[ability]}</b>
           )}
         </div>

@@ -56,9 +56,9 @@ export function oneWayLabel({ pieces }: Barrier, text: string, layout: StageLayo
   return { candidates: gridOver(layout.box, size, distanceOf).filter((rect) => distanceOf(rect) < size.width) };
 }
 
-/** An island's label has its letter, its quorum dots and its status: on one line or two; or without the dots, or the status. */
+/** An island's label has its letter, its quorum dots and its status: on one line or two; or without the dots, the status, or both. */
 export interface IslandCaption extends Rect {
-  readonly form: 'line' | 'stacked' | 'status' | 'brief';
+  readonly form: 'line' | 'stacked' | 'status' | 'brief' | 'letter';
 }
 
 /**
@@ -90,6 +90,7 @@ export function islandLabel(
     ['stacked', Math.max(letter + dots, status), 2 * line],
     ['status', letter + status, line],
     ['brief', letter + dots, line],
+    ['letter', letter, line],
   ] as const;
   // Far from other members if walls bound the area, where it cannot be taken for part of a member's label.
   const distanceCostOf = (rect: Rect) => (island.walled ? -distanceFrom(members, rect) : distanceFrom(own, rect));
