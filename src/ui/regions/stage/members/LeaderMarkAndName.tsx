@@ -42,8 +42,10 @@ export function Name({ view, layout, isAlone = false }: NameProps) {
   const { radius, scale } = layout;
   const hasTerm = hasTermInside(layout);
   const fontSize = hasTerm ? Math.max(14 * scale, radius * 0.5) : Math.max(scale === 1 ? 12 : 16, radius * 0.7);
+  const term = termLine(layout);
+  const aboveTerm = Math.min(-3.5 * scale, term.baseline - 1.15 * term.fontSize);
   return (
-    <text className={styles.name} y={round(hasTerm && !isAlone ? -3.5 * scale : fontSize * 0.36)} fontSize={fontSize}>
+    <text className={styles.name} y={round(hasTerm && !isAlone ? aboveTerm : fontSize * 0.36)} fontSize={fontSize}>
       {view.name}
     </text>
   );
