@@ -22,7 +22,7 @@ export function LeaderMark({ layout, band }: { readonly layout: RingLayout; read
 /** The distance that the term keeps from the edge of a member, which includes the stroke of its ring; px. */
 const TERM_INSET = 3;
 
-/** The line of the term inside a member, px. Its baseline is relative to the centre, and its width is the room in the ring there. */
+/** The line of the term inside a member, px. Its baseline is relative to the centre, and its width fits the ring there. */
 export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
   // Text is at least 16 px in presentation mode.
   const fontSize = round(Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.32));

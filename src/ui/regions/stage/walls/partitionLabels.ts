@@ -56,7 +56,7 @@ export function oneWayLabel({ pieces }: Barrier, text: string, layout: StageLayo
   return { candidates: gridOver(layout.box, size, distanceOf).filter((rect) => distanceOf(rect) < size.width) };
 }
 
-/** An island's label has its letter, its quorum dots and its status: on one line or two; or without the dots, the status, or both. */
+/** An island's label has its letter, its quorum dots and its status. Shorter forms omit the dots, the status, or both. */
 export interface IslandCaption extends Rect {
   readonly form: 'line' | 'stacked' | 'status' | 'brief' | 'letter';
 }
