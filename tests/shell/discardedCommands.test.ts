@@ -64,6 +64,25 @@ describe('Ctrl-C', () => {
   });
 });
 
+describe('the history of a pasted script', () => {
+  const script = 'user add bob\nsecret\nsecret\nget a | cat';
+
+  test('has no password if the script is discarded from the queue', async () => {
+    const { shell } = await interruptAfter(['watch a', script]);
+    expect(shell.state().history).toEqual(['watch a', 'user add bob\nget a | cat']);
+  });
+
+  test.each([
+    [script, ['user add bob', 'get a | cat']],
+    [`${script}\nfi`, ['user add bob\nget a | cat\nfi']],
+    ['add() {\netcdctl user add bob\n}', ['add() {\netcdctl user add bob\n}']],
+  ])('has all of %j except its passwords', async (text, history) => {
+    const { terminal, paste } = openPrompt();
+    await paste(text);
+    expect(terminal.shell.state().history).toEqual(history);
+  });
+});
+
 test.each(['exit', 'set -e\nfalse'])('%j names the rest of the paste', async (text) => {
   const { terminal, paste } = openPrompt();
   await paste(`${text}\nput a 1\nput b 2`);

@@ -1,4 +1,5 @@
 /** The session's history. A command enters it when it is queued, so the arrow keys reach it even if it never runs. */
+import { textWithoutPasswords } from './queuedCommands.ts';
 import type { SessionState } from './sessionState.ts';
 import type { QueuedInput } from './splitInput.ts';
 
@@ -7,14 +8,16 @@ export const MAX_HISTORY = 1000;
 /** Adds entries to the history, except input lines. A script with several commands is stored as those commands. */
 export function addToHistory(history: readonly string[], entries: readonly QueuedInput[]): readonly string[] {
   const updated = [...history];
-  for (const entry of entries)
-    if (entry.is !== 'input' && entry.text.trim() !== '' && updated.at(-1) !== entry.text) updated.push(entry.text);
+  for (const entry of entries) {
+    const text = textWithoutPasswords(entry);
+    if (entry.is !== 'input' && text.trim() !== '' && updated.at(-1) !== text) updated.push(text);
+  }
   return updated.slice(-MAX_HISTORY);
 }
 
 /** Replaces a script with its commands, ahead of those that were entered after it. */
 export function expandInHistory(history: readonly string[], script: string, entries: readonly QueuedInput[]): readonly string[] {
-  const index = history.lastIndexOf(script);
+  const index = history.lastIndexOf(textWithoutPasswords({ is: 'script', text: script }));
   if (index < 0) return addToHistory(history, entries);
   const expanded = addToHistory(history.slice(0, index), entries);
   return [...expanded, ...history.slice(index + 1)].slice(-MAX_HISTORY);

@@ -6,8 +6,7 @@ import { type QueuedInput, readEntries, type SyntaxChecker, skippedCommandsOf, s
 export function waitingCommands(queue: readonly QueuedInput[]): readonly string[] {
   const commands: string[][] = [];
   for (const entry of queue) {
-    if (entry.is === 'command') commands.push([entry.text]);
-    else if (entry.is !== 'input') commands.push(withoutPasswords(splitLines(entry.text)));
+    if (entry.is !== 'input') commands.push([textWithoutPasswords(entry)]);
     else if (!entry.isSecret) commands.at(-1)?.push(entry.text);
   }
   return commands.map((lines) => lines.join('\n')).filter((text) => /^[ \t]*[^\s#]/m.test(text));
@@ -31,14 +30,17 @@ export function readEntriesAfter(queue: readonly QueuedInput[], text: string, ch
   return [...passwords, ...readEntries(lines.slice(count).join('\n'), check)];
 }
 
-function withoutPasswords(lines: readonly string[]): string[] {
+/** A paste that has not been split into commands still contains the passwords that they would read. */
+export function textWithoutPasswords(entry: QueuedInput): string {
+  if (entry.is !== 'script' && entry.is !== 'refused') return entry.text;
+  const lines = splitLines(entry.text);
   const kept: string[] = [];
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? '';
     kept.push(line);
     at += countPasswords(line, () => lines.slice(at + 1));
   }
-  return kept;
+  return kept.join('\n');
 }
 
 function countPasswords(command: string, linesBelow: () => readonly string[]): number {

@@ -11,7 +11,7 @@ import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
 import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput } from './fallbackPrograms.ts';
 import { startedHistory } from './history.ts';
-import { queuedCommands, readEntriesAfter } from './queuedCommands.ts';
+import { queuedCommands, readEntriesAfter, textWithoutPasswords } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
@@ -277,7 +277,8 @@ export function createShell(
       addToSubmission(entries, submission);
       const [first] = entries;
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
-      else if (entries.length === 1 && first?.text === entry.text)
+      // A single command is expanded too if the history has taken one of its lines for a password.
+      else if (entries.length === 1 && first?.text === textWithoutPasswords(entry))
         program = script = shell.run(
           { text: entry.text, options, status: statusOf(state), setEnv, history, backgroundIo, onShellExit: leaveShell },
           withScriptedRequests(localTarget, submission, true),

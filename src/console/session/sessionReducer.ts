@@ -8,6 +8,7 @@ import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import { addToHistory, expandInHistory, MAX_HISTORY } from './history.ts';
+import { textWithoutPasswords } from './queuedCommands.ts';
 import type { FinishedCommand, LineBase, RunningCommand, SessionLine, SessionState } from './sessionState.ts';
 import { type QueuedInput, skippedCommandsOf, splitLines } from './splitInput.ts';
 
@@ -202,7 +203,7 @@ function feedQueuedInput(state: SessionState, at: number): SessionStep {
   // Never consume a command as a password; prompt the user instead.
   if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
     return withoutCommands(state);
-  const historyIndex = entry.is === 'input' ? -1 : state.history.lastIndexOf(entry.text);
+  const historyIndex = entry.is === 'input' ? -1 : state.history.lastIndexOf(textWithoutPasswords(entry));
   return sendInput(
     { ...state, queue, history: state.history.filter((_, index) => index !== historyIndex) },
     splitLines(entry.text),
