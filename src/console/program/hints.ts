@@ -74,7 +74,7 @@ export type Hint =
   | { readonly code: 'leftOut'; readonly count: number; readonly commands?: readonly string[] }
   /** A command ran too long and was interrupted. `commands` were queued behind it. Only `etcdscope shell` has this hint. */
   | { readonly code: 'interrupted'; readonly seconds: number; readonly commands: readonly string[] }
-  /** Ctrl-C discarded these commands, which were waiting for the running one. */
+  /** Ctrl-C or a change of run discarded these commands, which were waiting for the running one. */
   | { readonly code: 'notRun'; readonly commands: readonly string[] }
   /** A comment such as `// note` was read as arguments. `line` has `#` instead. */
   | { readonly code: 'foreignComment'; readonly line: string }

@@ -43,6 +43,8 @@ export interface Shell {
   clear(): void;
   /** Empties the queue without a hint, for a caller that runs or names its commands itself. */
   clearQueue(): void;
+  /** Names discarded commands in the transcript. */
+  reportNotRun(commands: readonly string[]): void;
   /** Ctrl-C. The transcript names what it discards: the queue, or the text at an idle prompt. */
   interrupt(): void;
   /** Ctrl-C on a command that is still being typed: clears the prompt, and leaves `text` in the transcript. */
@@ -336,6 +338,7 @@ export function createShell(
     historyDown: () => dispatch({ type: 'historyDown' }),
     clearQueue: () => dispatch({ type: 'clearQueue' }),
     clear: () => dispatch({ type: 'clear' }),
+    reportNotRun,
     interrupt,
     abandon,
     endOfInput: () => dispatch({ type: 'endOfInput' }),

@@ -11,7 +11,7 @@ import {
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { ConsoleTab, Sessions } from './consoleState.ts';
+import type { Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 
 /** By client number. */
 const scriptsByRun = new WeakMap<Run, Map<number, Scripts>>();
@@ -31,7 +31,7 @@ export function carrySessions(previous: Run, next: Run, { tabs, panes, active, o
   if (open) focusRequests.add(next);
   const carry = (tab: ConsoleTab): ConsoleTab => {
     const member = tab.member <= next.scenario.members ? tab.member : 1;
-    const { env, history, lines, nextLine, nextCommand } = withNotRunHint(tab.session);
+    const { env, history, lines, nextLine, nextCommand } = discardQueue(tab.session, 0);
     const transcript = lines.map(withoutRun);
     const session = { ...createSession([], env), history, lines: transcript, nextLine, nextCommand };
     return {
@@ -46,10 +46,12 @@ export function carrySessions(previous: Run, next: Run, { tabs, panes, active, o
   return { tabs: tabs.map(carry), panes, active, open };
 }
 
-function withNotRunHint(session: SessionState): SessionState {
+/** Empties the queue, and names its commands in a hint at the time `at` (virtual µs). */
+export function discardQueue(session: SessionState, at: number): SessionState {
   const commands = queuedCommands(session.queue);
-  if (commands.length === 0) return session;
-  return stepSession(session, { type: 'hint', hint: { code: 'notRun', commands }, isBackground: true, at: 0 }).state;
+  const emptied = { ...session, queue: [] };
+  if (commands.length === 0) return emptied;
+  return stepSession(emptied, { type: 'hint', hint: { code: 'notRun', commands }, isBackground: true, at }).state;
 }
 
 /** A line's time and revision would refer to the wrong run. */
@@ -77,4 +79,18 @@ export function restoredSession({ session, hasShellData }: ConsoleTab, shellRese
     at: lines.at(-1)?.at ?? 0,
   } as const;
   return { ...state, lines: [...lines, notice], nextLine: nextLine + 1 };
+}
+
+/** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
+export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles): void {
+  for (const { client, session } of stored) {
+    const begun = shell(client);
+    if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
+    const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
+    if (!isFullyResumed || (session.running !== undefined && begun.isBusy())) begun.interrupt();
+    // A resumed command prints its lines anew, but knows nothing of the commands that were discarded behind it.
+    const replacedLines = session.lines.filter(({ command }) => command === session.running?.command);
+    for (const line of replacedLines)
+      if (line.kind === 'hint' && line.hint.code === 'notRun') begun.reportNotRun(line.hint.commands);
+  }
 }

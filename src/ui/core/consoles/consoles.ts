@@ -32,7 +32,7 @@ import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
-import { openScripts, restoredSession } from './carriedSessions.ts';
+import { openScripts, restoredSession, resumeSessions } from './carriedSessions.ts';
 import {
   initialPanes,
   isBlocked,
@@ -336,18 +336,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   };
   followNamedClients();
   run.subscribe(followNamedClients);
-  if (stored !== undefined) void run.whenIdle().then(() => resume(run, stored.tabs, store.getState()));
+  if (stored !== undefined) void run.whenIdle().then(() => resumeSessions(run, stored.tabs, store.getState()));
   return store;
-}
-
-/** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
-function resume(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles): void {
-  for (const { client, session } of stored) {
-    const begun = shell(client);
-    if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
-    const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
-    if (!isFullyResumed || (session.running !== undefined && begun.isBusy())) begun.interrupt();
-  }
 }
 
 /** Calls `onError` with a command's last line on stderr if it fails. The command may still be queued. */

@@ -1,7 +1,8 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
-import { commandAt } from '../../../console/index.ts';
+import { commandAt, type SessionState } from '../../../console/index.ts';
 import { filesBefore } from '../../../view/index.ts';
 import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
+import { discardQueue } from '../../core/consoles/carriedSessions.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';
@@ -75,21 +76,16 @@ function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): Consol
   const runningCommand = commandAt(session, end);
   const calls = runningCommand?.calls.filter((call) => known.has(call)) ?? [];
   const isResumable = runningCommand !== undefined && calls.length > 0;
-  return {
-    ...tab,
-    begun: '',
-    seen: session.nextLine,
-    session: {
-      ...session,
-      lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== runningCommand?.command)),
-      finished: session.finished.filter(({ until }) => until < end),
-      running: isResumable
-        ? { command: runningCommand.command, line: runningCommand.line, since: runningCommand.since, waiting: undefined, calls }
-        : undefined,
-      queue: [],
-      input: '',
-      historyAt: undefined,
-      draft: '',
-    },
+  const truncated: SessionState = {
+    ...session,
+    lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== runningCommand?.command)),
+    finished: session.finished.filter(({ until }) => until < end),
+    running: isResumable
+      ? { command: runningCommand.command, line: runningCommand.line, since: runningCommand.since, waiting: undefined, calls }
+      : undefined,
+    input: '',
+    historyAt: undefined,
+    draft: '',
   };
+  return { ...tab, begun: '', seen: session.nextLine, session: discardQueue(truncated, end) };
 }
