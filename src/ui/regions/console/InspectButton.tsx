@@ -19,7 +19,7 @@ export function InspectButton({ call, command, showsWhy, isInLine = false }: Ins
   const { inspect } = useApp();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
   const drawn = useDrawn();
-  if (!useHasInspector() || !drawn.panels || isPresenting) return undefined;
+  if (!useHasInspector() || !drawn.panels || (isPresenting && isInLine)) return undefined;
   const label = showsWhy ? messages.why : messages.inspect;
   return (
     <button

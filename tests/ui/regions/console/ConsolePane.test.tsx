@@ -195,6 +195,16 @@ it('gives a command one status and one Why?, once it has waited for long', { tag
   expect([input().placeholder, whyCount()]).toEqual(['', 1]);
 });
 
+it('has Why? at a waiting prompt in presentation mode, but no button in the output', { tags: 'long' }, async () => {
+  await act(async () => app.settings.setState({ isPresentationMode: true }));
+  for (const member of [3, 4, 5]) await act(async () => run.act({ type: 'crash', member }));
+  await enter('put a 1');
+  await advanceBy(600_000);
+  expect(page.querySelector('[role="log"] button')).toBeNull();
+  await act(async () => page.querySelector<HTMLElement>('[data-why]')?.click());
+  expect(app.arrangement.getState().panels).toEqual(['inspector']);
+});
+
 it('runs a multi-line paste, starting the first line at once', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await paste('version\nversion\n');
