@@ -8,6 +8,7 @@ import {
   advanceUntil,
   advanceUntilAnswered,
   inPage,
+  leaderOf,
   logCell,
   openPage,
   prompt,
@@ -237,6 +238,28 @@ test('a stopped member has no store to show, but its earlier state is available'
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
   await inPage(page, (run, time) => run.seek(time - 1_000), before);
   await expect(keys.locator('[data-key="color"]')).toBeVisible();
+});
+
+test('the server log keeps its member while there is no leader, and while the user reads earlier lines', async ({ page }) => {
+  await openPage(page);
+  const { leader } = await leaderOf(page);
+  await openView(page, 'memberLog');
+  const log = panel(page, 'memberLog');
+  const shownMember = log.locator('[data-member]');
+  await expect(log.getByRole('listitem').last()).toBeInViewport();
+  await inPage(page, (run, member) => void run.act({ type: 'crash', member }), leader);
+  await advanceBy(page, SECOND / 10);
+  await expect(shownMember).toHaveText(`n${leader}down`);
+
+  await log.getByRole('list').hover();
+  await page.mouse.wheel(0, -100_000);
+  await expect(log.getByRole('listitem').first()).toBeInViewport();
+  await advanceBy(page, 5 * SECOND);
+  const { leader: successor } = await leaderOf(page);
+  await expect(shownMember).toHaveText(`n${leader}down`);
+
+  await page.mouse.wheel(0, 100_000);
+  await expect(shownMember).toHaveAttribute('data-member', String(successor));
 });
 
 test('debug lines of Raft and the server are shown on request', async ({ page }) => {

@@ -2,6 +2,7 @@
 
 import { Fragment, useDeferredValue, useLayoutEffect, useState } from 'react';
 import {
+  highestTermLeader,
   jsonLine,
   LINE_LEVELS,
   type MemberNames,
@@ -34,7 +35,8 @@ const FOLLOW_OPTIONS = { rowSelector: 'li', limitOf: highlightedTop };
 
 export function ServerLogPanel() {
   const messages = useMessages().panels;
-  const member = usePanelMember();
+  const [isFollowing, setFollowing] = useState(true);
+  const member = useLogMember(isFollowing);
   const [level, setLevel] = useState<PanelLineLevel>('info');
   const [text, setText] = useState('');
   const [isJson, setJson] = useState(false);
@@ -95,25 +97,45 @@ export function ServerLogPanel() {
       {answer === undefined ? (
         <PanelPending />
       ) : (
-        <Lines key={answer.subject} newest={answer} isJson={isJson} isFiltered={deferredText !== ''} />
+        <Lines
+          key={answer.subject}
+          newest={answer}
+          isJson={isJson}
+          isFiltered={deferredText !== ''}
+          onFollowingChange={setFollowing}
+        />
       )}
     </Panel>
   );
+}
+
+/** By default the log is the leader's. It keeps its member while there is no leader, and while the user reads earlier lines. */
+function useLogMember(isFollowing: boolean): number {
+  const [lastMember, setLastMember] = useState(0);
+  const isKept = useFrame(
+    (frame) => frame.members[lastMember - 1] !== undefined && (!isFollowing || highestTermLeader(frame) === undefined),
+  );
+  const member = usePanelMember(isKept ? lastMember : undefined);
+  const defaultMember = useArrangement((shown) => shown.panelMember === 0) ? member : 0;
+  if (defaultMember !== lastMember) setLastMember(defaultMember);
+  return member;
 }
 
 interface LinesProps {
   readonly newest: PastLines;
   readonly isJson: boolean;
   readonly isFiltered: boolean;
+  readonly onFollowingChange: (isFollowing: boolean) => void;
 }
 
-function Lines({ newest, isJson, isFiltered }: LinesProps) {
+function Lines({ newest, isJson, isFiltered, onFollowingChange }: LinesProps) {
   const messages = useMessages().panels.memberLog;
   const run = useRun();
   const { scheduler } = useApp();
   // In the operator view there is nothing else to see at a line's time, and a command typed there would change the drill's start.
   const canSeek = !useIsOperatorView();
   const { attach, isFollowing, setMode } = useFollowEnd(FOLLOW_OPTIONS);
+  useLayoutEffect(() => onFollowingChange(isFollowing), [onFollowingChange, isFollowing]);
   // A query returns only the newest lines. An answer that has dropped some waits until the reader is back at the end.
   const [answer, setAnswer] = useState(newest);
   if (answer !== newest && (isFollowing || newest.earlier <= answer.earlier)) setAnswer(newest);
