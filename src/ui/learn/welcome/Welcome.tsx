@@ -25,8 +25,13 @@ export function Welcome() {
   );
 }
 
-/** The first paint reserves the banner's height. This component also ends the invitation in both layouts. */
+/** Once the invitation has ended, nothing here is subscribed to the run. */
 export function WelcomeBar() {
+  return usePageState((page) => page.isWelcomeOpen) && <OpenWelcomeBar />;
+}
+
+/** The first paint reserves the banner's height. This component also ends the invitation in both layouts. */
+function OpenWelcomeBar() {
   const { chrome, topbar } = useMessages();
   const { pageState } = useApp();
   const isPhone = useArrangement((shown) => shown.isPhone);
