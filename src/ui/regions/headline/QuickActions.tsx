@@ -102,16 +102,9 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   ];
   const extras = items.filter(isExtra).map(barItemOf);
   const undo = { id: 'undo', shortenAt: -items.length, className: styles.undo, content: <UndoButton /> };
-  const rows = {
-    start: [[...fixed, ...extras]],
-    tiles: [[...fixed, ...extras]],
-    end: [[...extras.toReversed(), ...fixed]],
-    belowStage: [[...fixed, ...extras, undo]],
-    twoRows: [fixed, [...extras, undo]],
-  };
   return (
     <div className={styles.toolbar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
-      {rows[form].map((row, index) => (
+      {rowsOf(form, fixed, extras, undo).map((row, index) => (
         <Bar
           // biome-ignore lint/suspicious/noArrayIndexKey: a row has no other identity
           key={index}
@@ -125,6 +118,22 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
     </div>
   );
 });
+
+type Row = readonly (BarItem | false | undefined)[];
+
+function rowsOf(form: QuickActionsProps['form'], fixed: Row, extras: Row, undo: BarItem): readonly Row[] {
+  switch (form) {
+    case 'start':
+    case 'tiles':
+      return [[...fixed, ...extras]];
+    case 'end':
+      return [[...extras.toReversed(), ...fixed]];
+    case 'belowStage':
+      return [[...fixed, ...extras, undo]];
+    case 'twoRows':
+      return [fixed, [...extras, undo]];
+  }
+}
 
 const UndoButton = memo(function UndoButton() {
   const { undo } = useMessages().chrome;
