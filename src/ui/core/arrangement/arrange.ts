@@ -3,7 +3,7 @@ import type { Mark, ShownView } from '../../../workers/index.ts';
 import type { Selectable } from '../stores/selection.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
 import { type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
-import { isPanel, isTimeView, type ViewId } from '../views/viewIds.ts';
+import { isPanel, isTimeView, phoneTimeView, type ViewId } from '../views/viewIds.ts';
 import {
   chooseLayout,
   type DesktopLayout,
@@ -150,7 +150,7 @@ export function isListShown({ hasChanges, desktop }: Arrangement): boolean {
 export function isViewShown({ isPhone, phoneTab, view, maximized = 'view', desktop }: Arrangement, id: ViewId): boolean {
   if (!isPhone) return view === id && maximized === 'view' && desktop.panels !== 'instead';
   if (!isTimeView(id)) return phoneTab === id;
-  return phoneTab === 'time' && id === (isTimeView(view) ? view : 'timeline');
+  return phoneTab === 'time' && id === phoneTimeView(view);
 }
 
 /** Opens a request's view, and closes whatever would take its place. */

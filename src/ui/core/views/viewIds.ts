@@ -39,6 +39,11 @@ export function isTimeView(name: unknown): name is TimeView {
   return TIME_VIEWS.some((view) => view === name);
 }
 
+/** The view in a phone's Timeline tab, which all time views share. */
+export function phoneTimeView(view: ViewId): TimeView {
+  return isTimeView(view) ? view : 'timeline';
+}
+
 export function isStoreDetails(name: unknown): name is StoreDetailsId {
   return STORE_DETAILS.some((details) => details === name);
 }

@@ -1,7 +1,7 @@
 /** The time views on a phone, which share its Timeline tab. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
-import { isTimeView, TIME_VIEWS } from '../../core/views/viewIds.ts';
+import { phoneTimeView, TIME_VIEWS } from '../../core/views/viewIds.ts';
 import { ViewChoice } from '../panels/PhoneTabs.tsx';
 import { TimelineBar } from '../timeline/TimelineBar.tsx';
 import { LazyView } from './LazyView.tsx';
@@ -9,7 +9,7 @@ import { LazyView } from './LazyView.tsx';
 export function PhoneTimeTab() {
   const { chooseView, tabs } = useMessages().workbench;
   const { dispatch } = useApp().arrangement;
-  const shown = useArrangement(({ view }) => (isTimeView(view) ? view : 'timeline'));
+  const shown = useArrangement(({ view }) => phoneTimeView(view));
   return (
     <ViewChoice
       label={chooseView}
