@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { loadLesson } from '../../../../src/lessons/index.ts';
 import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
 import { followRequests, type OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
@@ -18,6 +19,15 @@ function toggle(page: Page, view: ViewId) {
   page.dispatch({ type: 'toggleView', view });
   return tabsOf(page);
 }
+
+test('a console that fills its column stays open when a view joins it', async () => {
+  const page = visit();
+  page.goTo(await loadLesson('L02'), 0);
+  page.pageState.setState(({ lessonView }) => ({ lessonView: lessonView && { ...lessonView, parts: ['prompt'] } }));
+  expect(page.shown()).toMatchObject({ isConsoleFixed: true, desktop: { column: 'console' } });
+  toggle(page, 'store');
+  expect(page.shown()).toMatchObject({ isConsoleFixed: false, isConsoleOpen: true });
+});
 
 test('the selection ends with the user’s run, but outlasts an activity', () => {
   const own = { ...NOTHING_OPENED, selected: { type: 'member', member: 2 }, panelMember: 2 } as const;
