@@ -71,7 +71,7 @@ export const console: typeof english = {
   stopLabel: '结束命令（Ctrl-C）',
   endInput: 'Ctrl-D',
   endInputLabel: '结束输入（Ctrl-D）',
-  waiting: (elapsed) => `等待中，${elapsed}`,
+  waiting: (elapsed) => `已等待 ${elapsed}`,
   inspect: '详情',
   why: '为什么？',
   elapsedOfTimeout: (seconds, all) => `${seconds} / ${all} 秒`,
