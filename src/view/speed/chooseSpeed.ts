@@ -13,7 +13,7 @@ export interface LargeLine {
   readonly key: string;
   /** This is the virtual time of the next known event that could replace the line. */
   readonly safeUntil: number;
-  /** Whether a leader is running. `safeUntil` omits its unsent heartbeats, so playback must stay slow to notice them in time. */
+  /** Whether a leader is running. Its next heartbeat could change the line but is not in `safeUntil`, so playback stays slow. */
   readonly hasLeader: boolean;
 }
 
@@ -23,7 +23,7 @@ export interface SpeedInputs {
   readonly discrete: Frame;
   /** The waits are undefined if only the cluster decides the mode, as in a lesson. */
   readonly waits: Waits | undefined;
-  /** The large line is undefined if the speed leaves no time to read it. */
+  /** The large line is undefined if the reading limit does not apply, as in a lesson. */
   readonly line: LargeLine | undefined;
   /** Playback will pause at an annotation, so the user needs no time to act before that. */
   readonly hasStopAhead: boolean;
@@ -42,7 +42,7 @@ export interface SpeedChoice {
   readonly lineKey: string | undefined;
   /** The large line with that key must stay for this much more real time. */
   readonly readingMs: number;
-  /** A leader has been cut off for this much real time. */
+  /** A leader has been cut off for this much real time. Typing counts too, because the time is meant for entering a write. */
   readonly cutOffMs: number;
   /** Until this time, a leader that was cut off may fail its quorum check, even if its links have been healed. */
   readonly mayStepDownUntil: SimTime | undefined;
@@ -52,19 +52,19 @@ export interface SpeedChoice {
 
 /** A new large line stays for 1.5 s of reading, plus the time to render it. */
 const READING_MS = 1_550;
-/** Acceleration is eased over this time. */
+/** This is the time constant of the acceleration, on a logarithmic scale of speed. */
 const EASE_MS = 350;
 /** Easing snaps to the target speed above this fraction of it. */
 const SNAP_RATIO = 0.97;
 /** When easing has reached this multiple of the slowest speed, the cluster has been waiting for longer than an fsync. */
 const TIMER_WAIT_RATIO = 4;
 /**
- * Playback stays this many µs before an event that could replace an unread line. One is needed because a frame includes the events
- * of its own instant, and one because the clock carries a fraction of a microsecond over.
+ * Playback stays this many µs before an event that could replace an unread line. One microsecond is needed because a frame includes
+ * the events of its own instant, and one because the clock carries a fraction of a microsecond over.
  */
 const EVENT_MARGIN = 2;
 
-/** Returns a choice that has no past. */
+/** Returns the choice before the first animation frame. */
 export function initialChoice(factor: number): SpeedChoice {
   return {
     factor,
@@ -90,7 +90,7 @@ export function chooseSpeed(previous: SpeedChoice, inputs: SpeedInputs): SpeedCh
   const target = Math.min(autoSpeedOf(mode, frame.timing), cutOffLimit ?? Number.POSITIVE_INFINITY);
   const accelerated = accelerate(previous.factor, target, mode, inputs);
 
-  // The cut-off leader's limit ends before that leader can step down.
+  // The cut-off limit ends before the leader can step down, so that risk matters only afterwards.
   const mayStepDown = cutOffLimit === undefined && mayStepDownUntil !== undefined && frame.time <= mayStepDownUntil;
   const isImminent = previous.hasFollowUp || (mayStepDown && line?.hasLeader === true);
   const readingMs = readingTimeOf(previous, line, mode);
@@ -108,7 +108,7 @@ export function chooseSpeed(previous: SpeedChoice, inputs: SpeedInputs): SpeedCh
   };
 }
 
-/** Drops to the slowest speed, because an action is about to cause something worth watching. */
+/** Caps the speed at that of the 'decide' mode, because an action is about to cause something worth watching. */
 export function choiceAfterAction(choice: SpeedChoice, timing: RaftTiming, isFollowUp: boolean): SpeedChoice {
   return {
     ...choice,

@@ -14,7 +14,7 @@ import {
 } from '../../view/index.ts';
 import type { RunState, Speed } from './runInterface.ts';
 
-/** A frame counts as no longer than this, even after a hidden tab or on a slow machine. */
+/** An animation frame counts as no longer than this, even after a hidden tab or on a slow machine. */
 const MAX_FRAME_MS = 100;
 /** The automatic speed waits this long after a keystroke in a half-typed command. */
 const TYPING_WAIT_MS = 10_000;
@@ -42,9 +42,9 @@ export function createClock(): Clock {
   return { speed: 'auto', choice: initialChoice(INITIAL_FACTOR), lastFrameMs: undefined, remainder: 0, typingWaitMs: 0 };
 }
 
-/** Returns the virtual time by which playback advances in the animation frame at `nowMs`. */
-export function frameBudget(clock: Clock, nowMs: number, inputs: ClockInputs): SimTime {
-  const elapsedMs = frameDuration(clock, nowMs);
+/** Chooses the speed for the animation frame at `nowMs`, and returns the virtual time by which playback advances in it. */
+export function tickClock(clock: Clock, nowMs: number, inputs: ClockInputs): SimTime {
+  const elapsedMs = consumeElapsedMs(clock, nowMs);
   const isTyping = clock.typingWaitMs > 0;
   if (clock.speed === 'auto') clock.choice = chooseSpeed(clock.choice, { ...inputs, isTyping, elapsedMs });
   const exact = elapsedMs * 1_000 * clock.choice.factor + clock.remainder;
@@ -53,8 +53,8 @@ export function frameBudget(clock: Clock, nowMs: number, inputs: ClockInputs): S
   return whole;
 }
 
-/** Returns the real ms since the previous frame, up to a limit. */
-export function frameDuration(clock: Clock, nowMs: number): number {
+/** Moves the clock to `nowMs`, and returns the real time since the previous animation frame, up to a limit. */
+export function consumeElapsedMs(clock: Clock, nowMs: number): number {
   const lastMs = clock.lastFrameMs ?? nowMs;
   // A frame's timestamp can be earlier than that of a `passTime` call made between frames.
   clock.lastFrameMs = Math.max(lastMs, nowMs);
@@ -88,11 +88,15 @@ export function setTyping(clock: Clock, isTyping: boolean): void {
   clock.typingWaitMs = isTyping && clock.speed === 'auto' ? TYPING_WAIT_MS : 0;
 }
 
-/** Call this on pause. The next frame does not count the paused time, and may show another virtual time. */
+/** Call this when playback stops or resumes, so that the paused time is not counted. */
 export function resetFrameTiming(clock: Clock): void {
   clock.lastFrameMs = undefined;
   clock.remainder = 0;
-  clock.choice = { ...clock.choice, mayStepDownUntil: undefined };
+}
+
+/** Call this when the playhead moves back, so that the user again has time to write to a cut-off leader. */
+export function resetCutOff(clock: Clock): void {
+  clock.choice = { ...clock.choice, cutOffMs: 0, mayStepDownUntil: undefined };
 }
 
 /** Returns the clock's part of the run's published state. */

@@ -13,7 +13,7 @@ import { failureOf } from '../shared/workerFailure.ts';
 import { createActionSender } from './actionSender.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
-import { clampToDeadline, clockStatus, createClock, frameBudget, resetFrameTiming, setSpeed, setTyping } from './playbackClock.ts';
+import { clampToDeadline, clockStatus, createClock, resetFrameTiming, setSpeed, setTyping, tickClock } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
 import { createSpeedInputReader } from './speedInputs.ts';
@@ -242,7 +242,7 @@ export function openPageRun(
     const inputs = speedInputs.read();
     // The reading time starts now, so the new line must not wait for the throttle.
     if (isNewLine(clock.choice, inputs.line)) trace.publisher.forceTick();
-    const budget = frameBudget(clock, nowMs, inputs);
+    const budget = tickClock(clock, nowMs, inputs);
     update(clockStatus(clock));
     if (budget === 0) return;
     const goal = Math.min(trace.nextStop(before), clampToDeadline(clock, before, before + budget, inputs.frame));

@@ -19,7 +19,7 @@ import {
 import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
-import { type Clock, displayFactor, frameDuration, resetFrameTiming, setTyping } from './playbackClock.ts';
+import { type Clock, consumeElapsedMs, displayFactor, resetCutOff, resetFrameTiming, setTyping } from './playbackClock.ts';
 import { advanceReplay, planReplay, type Replay, type UserInput } from './replayPlan.ts';
 import type { RunLimit, RunState } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
@@ -106,6 +106,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   const openedAt = Math.min(setup.openAt, setup.place?.at ?? setup.openAt);
 
   function movePlayhead(time: number): void {
+    if (time < playhead) resetCutOff(clock);
     playhead = time;
     project(frameBuilder, time);
     isStale = true;
@@ -190,7 +191,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     continueReplay(nowMs) {
       if (replay === undefined) return false;
       const before = playhead;
-      const step = advanceReplay(replay, frameBuilder.frame, frameDuration(clock, nowMs), nextStop(before));
+      const step = advanceReplay(replay, frameBuilder.frame, consumeElapsedMs(clock, nowMs), nextStop(before));
       if (step !== undefined && step.time < recording.live) show(step.time, step.factor);
       else {
         seekTo(replay.until);

@@ -141,3 +141,14 @@ it.each(Array.from({ length: 10 }, (_, i) => i + 1))('Heal before the old leader
   await playOn();
   expect(shortLines).toEqual([]);
 });
+
+it('a rewind gives the user the whole time to write to a cut-off leader again', async () => {
+  const { run, actions, times, playOn, playUntil } = open(1);
+  actions.partition();
+  await playOn(200);
+  const afterCut = run.playhead();
+  const rewoundAt = await playOn(5_800);
+  run.seek(afterCut);
+  run.play();
+  expect((await playUntil(() => times.steppedDown)) - rewoundAt).toBeGreaterThanOrEqual(6);
+});

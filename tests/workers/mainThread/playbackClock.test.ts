@@ -10,10 +10,10 @@ import {
   clockStatus,
   createClock,
   displayFactor,
-  frameBudget,
   resetFrameTiming,
   setSpeed,
   setTyping,
+  tickClock,
 } from '../../../src/workers/mainThread/playbackClock.ts';
 
 const base = createFrameBuilder(createRecording(3), ['n1', 'n2', 'n3']).frame;
@@ -59,12 +59,12 @@ const inputsOf = (frame: Frame, line?: ReturnType<typeof lineOf>) => ({
 describe('the clock', () => {
   it('brakes within one frame, and accelerates over several', () => {
     const clock = createClock();
-    frameBudget(clock, 0, inputsOf(waiting));
-    for (let ms = 16; ms < 2_000; ms += 16) frameBudget(clock, ms, inputsOf(waiting));
+    tickClock(clock, 0, inputsOf(waiting));
+    for (let ms = 16; ms < 2_000; ms += 16) tickClock(clock, ms, inputsOf(waiting));
     expect(clock.choice.factor).toBe(1);
-    expect(frameBudget(clock, 2_000, inputsOf(withMessage))).toBe(320); // 16 ms at 1/50
+    expect(tickClock(clock, 2_000, inputsOf(withMessage))).toBe(320); // 16 ms at 1/50
     expect(clock.choice.factor).toBe(1 / 50);
-    frameBudget(clock, 2_016, inputsOf(idle));
+    tickClock(clock, 2_016, inputsOf(idle));
     expect(clock.choice.factor).toBeGreaterThan(1 / 50);
     expect(clock.choice.factor).toBeLessThan(1 / 20);
   });
@@ -72,26 +72,26 @@ describe('the clock', () => {
   it('counts no time twice when a frame’s timestamp is earlier than the last call', () => {
     const clock = createClock();
     setSpeed(clock, 1);
-    const budgets = [100, 112, 108, 116].map((ms) => frameBudget(clock, ms, inputsOf(idle)));
+    const budgets = [100, 112, 108, 116].map((ms) => tickClock(clock, ms, inputsOf(idle)));
     expect(budgets).toEqual([0, 12_000, 0, 4_000]);
   });
 
   it('loses no microsecond to rounding', () => {
     const clock = createClock();
     setSpeed(clock, 1 / 1000);
-    frameBudget(clock, 0, inputsOf(idle));
+    tickClock(clock, 0, inputsOf(idle));
     let total = 0;
-    for (let frame = 1; frame <= 600; frame++) total += frameBudget(clock, frame * 16.7, inputsOf(idle));
+    for (let frame = 1; frame <= 600; frame++) total += tickClock(clock, frame * 16.7, inputsOf(idle));
     expect(total).toBe(Math.floor((600 * 16.7 * 1_000) / 1_000));
   });
 
   it('counts a frame after a hidden tab as 100 ms, and one after a pause as nothing', () => {
     const clock = createClock();
     setSpeed(clock, 1);
-    frameBudget(clock, 0, inputsOf(idle));
-    expect(frameBudget(clock, 60_000, inputsOf(idle))).toBe(100_000);
+    tickClock(clock, 0, inputsOf(idle));
+    expect(tickClock(clock, 60_000, inputsOf(idle))).toBe(100_000);
     resetFrameTiming(clock);
-    expect(frameBudget(clock, 120_000, inputsOf(idle))).toBe(0);
+    expect(tickClock(clock, 120_000, inputsOf(idle))).toBe(0);
   });
 
   it('stops at the first election deadline, and then continues past it', () => {
@@ -118,10 +118,10 @@ describe('the clock', () => {
     ['a program’s action waits for', true],
   ])('%s the reading time of a new large line', (_, isFollowUp) => {
     const clock = createClock();
-    for (const key of ['old', 'new']) frameBudget(clock, 0, inputsOf(idle, lineOf(key)));
+    for (const key of ['old', 'new']) tickClock(clock, 0, inputsOf(idle, lineOf(key)));
     brake(clock, idle, isFollowUp);
     let nowMs = 0;
-    while (frameBudget(clock, nowMs, inputsOf(idle, lineOf('new'))) === 0 && nowMs < 5_000) nowMs += 50;
+    while (tickClock(clock, nowMs, inputsOf(idle, lineOf('new'))) === 0 && nowMs < 5_000) nowMs += 50;
     expect(nowMs).toBe(isFollowUp ? 1_600 : 50);
   });
 
@@ -131,16 +131,16 @@ describe('the clock', () => {
 
   it('shows a speed of 0 while it stands still for a new large line', () => {
     const clock = createClock();
-    frameBudget(clock, 0, inputsOf(idle, lineOf('old')));
-    expect(frameBudget(clock, 50, inputsOf(idle, lineOf('new', idle.time)))).toBe(0);
+    tickClock(clock, 0, inputsOf(idle, lineOf('old')));
+    expect(tickClock(clock, 50, inputsOf(idle, lineOf('new', idle.time)))).toBe(0);
     expect(clockStatus(clock).factor).toBe(0);
   });
 
   it('shows a speed of 0 while it waits for typing', () => {
     const clock = createClock();
-    frameBudget(clock, 0, inputsOf(idle));
+    tickClock(clock, 0, inputsOf(idle));
     setTyping(clock, true);
-    expect(frameBudget(clock, 50, inputsOf(idle))).toBe(0);
+    expect(tickClock(clock, 50, inputsOf(idle))).toBe(0);
     expect(clockStatus(clock)).toMatchObject({ factor: 0, isWaitingForTyping: true });
   });
 });
