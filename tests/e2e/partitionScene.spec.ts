@@ -55,9 +55,8 @@ for (const [name, viewport, presentation] of [
       await expect(stored).toContainText(ENGLISH.clientName(2, 'start'));
       await expect(stored).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
-      await expect(consoles.locator('[data-kind="hint"]')).toBeInViewport({ ratio: 0.5 });
+      await expect(consoles.locator('[data-kind="hint"]')).toBeInViewport({ ratio: 0.95 });
       await expect(consoles.locator('[data-line]', { hasText: 'Error: context deadline' })).toBeInViewport({ ratio: 0.9 });
-      await expect(consoles.locator('[data-kind="echo"]', { hasText: 'put color blue' })).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
     }
 

@@ -166,7 +166,7 @@ test.each([
   expect(card.join(' ')).toBe(`No leader can be elected ${advice}`);
   for (const type of ['noElection', 'firstTimer', 'quorum', 'role', 'call'] as const)
     expect(why(cluster, { type, member: 2, call: 9 }).join(' ')).toContain(advice);
-  expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To recover from this, ${repairInHint}`));
+  expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To fix this, ${repairInHint}`));
   for (const claim of new Map(claimsOf(frame).map((each) => [JSON.stringify(each), each])).values())
     if (claim.type !== 'fails')
       expect([claim, testClaim(cluster.run, claim, createPrng(1, 'claims')).type]).toEqual([claim, 'true']);

@@ -47,7 +47,7 @@ describe('advice', () => {
   it('offers any one of three stopped members, also without PreVote', () => {
     const scene = cluster(5, PAPER);
     scene.fault('stop 3', 'stop 4', 'stop 5');
-    expect(scene.failedPut(1)).toContain('To recover from this, start any one of n3, n4 and n5.');
+    expect(scene.failedPut(1)).toContain('To fix this, start any one of n3, n4 and n5.');
     expect(scene.page()).toContain('Start any one of n3, n4 and n5.');
     expect(scene.page(chinese)).toContain('请启动 n3、n4、n5 中的任意一个。');
     expectTrueClaim(scene, 'succeeds');

@@ -14,8 +14,6 @@ export type Landmark = 'command' | 'answer' | 'error' | 'hint';
 
 /** A long command scrolls out, unless it leaves room for this many lines of its answer. */
 const MIN_ANSWER_LINES = 3;
-/** A failed command stays in view if it leaves room for its error and this many lines of the hint. */
-const MIN_HINT_LINES = 4;
 /** A long queue leaves this share of the height to the output above it. */
 const SHARE_ABOVE_QUEUE = 0.4;
 
@@ -68,14 +66,11 @@ export function restingTop(log: HTMLElement): number {
   const command = find('command');
   if (command === null) return log.scrollHeight;
   const commandTop = offsetIn(log, command);
-  const hint = find('hint');
-  const leavesRoom = (row: Element, count: number): boolean =>
-    Math.round((offsetIn(log, row) - commandTop) / lineHeight) <= lineCount - count;
-  if (hint !== null && leavesRoom(hint, MIN_HINT_LINES)) return commandTop;
-  if (error !== null) return Math.max(commandTop, topForError(log, error, hint ?? error));
-  const answer = find('answer') ?? command;
+  if (error !== null) return Math.max(commandTop, topForError(log, error, find('hint') ?? error));
+  const answerTop = offsetIn(log, find('answer') ?? command);
   const answerLineCount = Math.min(MIN_ANSWER_LINES, Math.ceil(lineCount / 3));
-  return leavesRoom(answer, answerLineCount) ? commandTop : offsetIn(log, answer) - lineHeight;
+  const fits = Math.round((answerTop - commandTop) / lineHeight) <= lineCount - answerLineCount;
+  return fits ? commandTop : answerTop - lineHeight;
 }
 
 /** Shows an error and its hint. If they do not both fit, the view starts at the error, or at a hint that corrects the command. */
