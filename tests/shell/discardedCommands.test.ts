@@ -67,9 +67,13 @@ describe('Ctrl-C', () => {
 describe('the history of a pasted script', () => {
   const script = 'user add bob\nsecret\nsecret\nget a | cat';
 
-  test('has no password if the script is discarded from the queue', async () => {
-    const { shell } = await interruptAfter(['watch a', script]);
-    expect(shell.state().history).toEqual(['watch a', 'user add bob\nget a | cat']);
+  test.each([
+    [script, 'user add bob\nget a | cat'],
+    ['user add \\\nbob\nsecret\nsecret\nget a | cat', 'user add \\\nbob\nget a | cat'],
+    ['add() {\netcdctl user add bob\n}', 'add() {\netcdctl user add bob\n}'],
+  ])('lacks only the passwords if %j is discarded from the queue', async (text, kept) => {
+    const { shell } = await interruptAfter(['watch a', text]);
+    expect(shell.state().history).toEqual(['watch a', kept]);
   });
 
   test.each([

@@ -30,15 +30,23 @@ export function readEntriesAfter(queue: readonly QueuedInput[], text: string, ch
   return [...passwords, ...readEntries(lines.slice(count).join('\n'), check)];
 }
 
-/** A paste that has not been split into commands still contains the passwords that they would read. */
+/** This matches a line that closes a block of the shell, and so is no password. */
+const BLOCK_END = /^\s*(?:[})]|done|fi|esac|else|;;)(?:[\s;]|$)/;
+
+/** Returns the entry's text. From a paste that has not been split into commands, it removes the passwords that they would read. */
 export function textWithoutPasswords(entry: QueuedInput): string {
   if (entry.is !== 'script' && entry.is !== 'refused') return entry.text;
   const lines = splitLines(entry.text);
   const kept: string[] = [];
+  let command = '';
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? '';
     kept.push(line);
-    at += countPasswords(line, () => lines.slice(at + 1));
+    command += line.replace(/\\$/, '');
+    if (line.endsWith('\\')) continue;
+    const lastPassword = at + countPasswords(command, () => lines.slice(at + 1));
+    while (at < lastPassword && !BLOCK_END.test(lines[at + 1] ?? '')) at++;
+    command = '';
   }
   return kept.join('\n');
 }

@@ -279,8 +279,8 @@ export function createShell(
       addToSubmission(entries, submission);
       const [first] = entries;
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
-      // A single command is expanded too if the history has taken one of its lines for a password.
-      else if (entries.length === 1 && first?.text === textWithoutPasswords(entry))
+      // Expanding also restores a line that `textWithoutPasswords` wrongly removed from the history.
+      else if (entries.length === 1 && first?.text === entry.text && entry.text === textWithoutPasswords(entry))
         program = script = shell.run(
           { text: entry.text, options, status: statusOf(state), setEnv, history, backgroundIo, onShellExit: leaveShell },
           withScriptedRequests(localTarget, submission, true),
