@@ -88,7 +88,7 @@ export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell 
     if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
     const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
     if (!isFullyResumed || (session.running !== undefined && begun.isBusy())) begun.interrupt();
-    // A resumed command prints its lines anew, but knows nothing of the commands that were discarded behind it.
+    // Resuming replaces the command's lines, so its `notRun` hints are added again.
     const replacedLines = session.lines.filter(({ command }) => command === session.running?.command);
     for (const line of replacedLines)
       if (line.kind === 'hint' && line.hint.code === 'notRun') begun.reportNotRun(line.hint.commands);

@@ -36,9 +36,9 @@ const FOLLOW_OPTIONS = { rowSelector: 'li', limitOf: highlightedTop };
 export function ServerLogPanel() {
   const messages = useMessages().panels;
   const [isFollowing, setFollowing] = useState(true);
-  const member = useLogMember(isFollowing);
   const [level, setLevel] = useState<PanelLineLevel>('info');
   const [text, setText] = useState('');
+  const member = useLogMember(isFollowing && text === '' && level === 'info');
   const [isJson, setJson] = useState(false);
   const deferredText = useDeferredValue(text);
   const revision = useRunState((state) => state.revision);
@@ -109,7 +109,7 @@ export function ServerLogPanel() {
   );
 }
 
-/** By default the log is the leader's. It keeps its member while there is no leader, and while the user reads earlier lines. */
+/** By default the log is the leader's. It keeps its member while there is no leader, and while the user scrolls back or filters. */
 function useLogMember(isFollowing: boolean): number {
   const [lastMember, setLastMember] = useState(0);
   const isKept = useFrame(

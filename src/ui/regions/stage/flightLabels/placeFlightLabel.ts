@@ -150,7 +150,7 @@ function coversCut(rect: Rect, { layout, walls, cutMarks }: FlightLabelScene): b
   );
 }
 
-/** Whether a label's line crosses a member, or the crown or term above it. A mark that lies on those leaves the line no choice. */
+/** Whether a label's line crosses a member, or the crown or term above it. Those two are ignored if the mark lies on them. */
 function crossesMember(line: Segment, layout: StageLayout): boolean {
   return layout.members.some((member) => {
     const above = crownAndTextRect(layout, member);
