@@ -7,7 +7,11 @@ export function isPaused({ faults, members }: Frame, ordinal: number): boolean {
 }
 
 /** The larger latency of the two directions, µs. Undefined: neither is slowed. */
-export function linkDelayOf({ faults: { latencies } }: Frame, a: number, b: number): number | undefined {
+export function linkDelayOf(
+  { faults: { latencies } }: { readonly faults: Pick<Frame['faults'], 'latencies'> },
+  a: number,
+  b: number,
+): number | undefined {
   const directions = [latencies[`${a}>${b}`], latencies[`${b}>${a}`]].filter((latency) => latency !== undefined);
   return directions.length === 0 ? undefined : Math.max(...directions);
 }

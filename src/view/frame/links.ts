@@ -31,7 +31,7 @@ export function cutLinksAmong(cut: Frame['cut'], members: readonly number[]): Li
 /** Of a link between a < b: messages from a to b are lost (`forward`), from b to a (`backward`), or both. */
 export type CutState = 'none' | 'both' | 'forward' | 'backward';
 
-export function cutState(frame: Frame, a: number, b: number): CutState {
+export function cutState(frame: Pick<Frame, 'cut'>, a: number, b: number): CutState {
   const forward = isCut(frame, a, b);
   const backward = isCut(frame, b, a);
   if (forward) return backward ? 'both' : 'forward';

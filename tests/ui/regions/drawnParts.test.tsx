@@ -27,6 +27,7 @@ import { releasedLesson } from '../../released/course.ts';
 import { openInlineRun, put } from '../inlineRun.ts';
 import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
+import { planAround } from './stage/plans.ts';
 
 const NAMES = new Map([
   [1, 'Alice'],
@@ -116,12 +117,11 @@ test.each<[PicturePart, RegExp]>([
 test('without the names of messages, an entry is labelled with its text, and a reply in plain words', () => {
   const run = open(2_318);
   const labelsOf = (...parts: PicturePart[]) =>
-    createLabeller(
-      layoutStage(3, { width: 900, height: 560 }),
-      [],
-      ENGLISH,
-      drawnOf(parts),
-    )(run.frame(), run.playhead(), 'paused').map(({ text }) => text.join(' ').trim());
+    createLabeller(planAround(layoutStage(3, { width: 900, height: 560 })), ENGLISH, drawnOf(parts))(
+      run.frame(),
+      run.playhead(),
+      'paused',
+    ).map(({ text }) => text.join(' ').trim());
   expect(labelsOf()).toEqual([]);
   expect(labelsOf('appends', 'replies')).toEqual(['pet=dog', 'saved']);
   expect(labelsOf('appends', 'messageLabels')).toEqual(['AppendEntries 3 pet=dog']);

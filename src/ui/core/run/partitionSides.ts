@@ -36,7 +36,7 @@ export function minorityOf(frame: Frame): readonly number[] {
 }
 
 /** The islands that the page names by letters. A member whose links work one way is an island too, but the network is not split. */
-export function namedIslands({ islands }: Pick<Frame, 'islands'>, shape: NetworkShape): readonly Island[] {
+export function namedIslands<Group>({ islands }: { readonly islands: readonly Group[] }, shape: NetworkShape): readonly Group[] {
   return islands.length < (shape.type === 'oneWay' ? 3 : 2) ? [] : islands;
 }
 

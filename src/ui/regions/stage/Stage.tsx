@@ -35,10 +35,9 @@ import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { FOOTER_HEIGHT, isFooterPart, StageFooter } from './StageFooter.tsx';
-import { useLayout } from './useLayout.ts';
+import { type StageOptions, useStagePlan } from './useStagePlan.ts';
 import { MoveButtons, useSideMoves } from './walls/MoveButtons.tsx';
-import { SidesNote, useSidesNote } from './walls/SidesNote.tsx';
-import { usePartitionViews } from './walls/usePartitionViews.ts';
+import { SidesNote } from './walls/SidesNote.tsx';
 import { useStageDrag } from './walls/useStageDrag.ts';
 import { DraftWalls, DraggedMember, IslandLabels, IslandShading, OneWayArc, WallGrip, Walls } from './walls/Walls.tsx';
 
@@ -46,17 +45,12 @@ const Nothing = () => undefined;
 const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), Nothing);
 const FlightLabels = lazyComponent(() => import('./flightLabels/FlightLabels.tsx').then((module) => module.FlightLabels), Nothing);
 
-interface StageProps {
-  /** The Raft log is not on screen, so members show their latest entries where there is room. */
-  readonly hasMiniLogs?: boolean;
-  /** The Store is beside it, so members show their revision instead of their term. */
-  readonly hasRevisions?: boolean;
-  /** Its box changes from stop to stop, so members move to their new positions gradually. */
-  readonly animatesResize?: boolean;
-}
-
 /** Fills its container. Draws nothing until the container has been measured. */
-export const Stage = memo(function Stage({ hasMiniLogs = false, hasRevisions = false, animatesResize = false }: StageProps) {
+export const Stage = memo(function Stage({
+  hasMiniLogs = false,
+  hasRevisions = false,
+  animatesResize = false,
+}: Partial<StageOptions>) {
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
@@ -84,7 +78,7 @@ export const Stage = memo(function Stage({ hasMiniLogs = false, hasRevisions = f
  * Subscribes only to state that rarely changes: membership, walls and menus. Each layer subscribes to per-message state itself, so
  * that ten updates a second do not re-render the whole stage.
  */
-function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<StageProps> & { readonly box: Box }) {
+function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const atLive = useRunState((state) => state.atLive);
@@ -94,21 +88,17 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
   const hasLabels = useArrangement((shown) => shown.labelsMessages);
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
-  const { layout, hasSideList } = useLayout(box, hasMiniLogs, hasRevisions, animatesResize);
-  const { width, height } = layout.box;
-  const listHeight = box.height - height;
-  const isListed = hasSideList || listHeight > 0;
-  const partitions = usePartitionViews(layout, listHeight > 0);
-  const menus = useMenus(layout);
   const moves = useSideMoves();
   const showsMoves = useStageTool((tool) => tool.showsMoveButtons) && moves !== undefined;
-  const { note, captions } = useSidesNote(layout, partitions.lines, partitions.captions, showsMoves);
+  const plan = useStagePlan(box, options, showsMoves);
+  const { layout, partition, note } = plan;
+  const { width, height } = layout.box;
+  const menus = useMenus(layout);
   const isChoosing = useStageTool((state) => state.partitionsBeforeMoves !== undefined);
-  const drag = useStageDrag(layout);
-  const tip = useFlightTooltip(layout, menus.setMessage);
+  const drag = useStageDrag(plan);
+  const tip = useFlightTooltip(plan, menus.setMessage);
   const pressTarget = useActionTarget();
   const { preview } = drag;
-  const { shaded } = partitions;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = menus.message?.flight.id ?? tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
@@ -145,58 +135,42 @@ function Cluster({ box, hasMiniLogs, hasRevisions, animatesResize }: Required<St
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      <ClientCardsProvider layout={layout} walls={partitions.lines} occupied={captions} isListed={isListed}>
+      <ClientCardsProvider plan={plan}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
-          <IslandShading islands={partitions.islands} />
+          <IslandShading islands={partition.islands} />
           <ClientLines />
-          <WallGrip walls={partitions.walls} />
-          <LinkLayer
-            className={styles.links}
-            layout={layout}
-            menus={menus}
-            draft={preview?.gesture.links}
-            walls={partitions.lines}
-            captions={captions}
-          >
+          <WallGrip walls={partition.walls} />
+          <LinkLayer className={styles.links} plan={plan} menus={menus} draft={preview?.gesture.links}>
             {preview !== undefined && <DraftWalls {...preview} />}
-            {partitions.oneWay && <OneWayArc {...partitions.oneWay} fontSize={layout.fontSize} />}
-            <Walls walls={partitions.walls} onRemove={actions.removeWall} />
-            <MemberLayer
-              className={styles.members}
-              layout={layout}
-              menus={menus}
-              hasRevisions={hasRevisions}
-              walls={partitions.lines}
-              shaded={partitions.shadedMembers}
-            />
+            {partition.oneWay && <OneWayArc {...partition.oneWay} fontSize={layout.fontSize} />}
+            <Walls walls={partition.walls} onRemove={actions.removeWall} />
+            <MemberLayer className={styles.members} plan={plan} menus={menus} hasRevisions={options.hasRevisions} />
             <g className={styles.members}>
               <ClientCards />
             </g>
           </LinkLayer>
         </svg>
-        <StageCanvas className={styles.canvas} layout={layout} shaded={shaded} highlighted={highlighted} labels={tip.labels}>
-          {(onLabels) =>
-            showsLabels && <FlightLabels layout={layout} walls={partitions.lines} occupied={captions} onChange={onLabels} />
-          }
+        <StageCanvas className={styles.canvas} plan={plan} highlighted={highlighted} labels={tip.labels}>
+          {(onLabels) => showsLabels && <FlightLabels plan={plan} onChange={onLabels} />}
         </StageCanvas>
       </ClientCardsProvider>
-      {isListed && <ClientList layout={layout} walls={partitions.lines} occupied={captions} height={listHeight} />}
+      {plan.hasList && <ClientList plan={plan} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
         {layout.members.map((position) => (
           <MemberBadges
             key={position.ordinal}
             position={position}
-            letter={drawn.quorum || isChoosing ? partitions.letters.get(position.ordinal) : undefined}
+            letter={drawn.quorum || isChoosing ? partition.letters.get(position.ordinal) : undefined}
             layout={layout}
           />
         ))}
         {preview?.member !== undefined && <DraggedMember {...preview.member} radius={layout.radius} />}
       </svg>
-      {drawn.quorum && <IslandLabels islands={partitions.islands} layout={layout} />}
+      {drawn.quorum && <IslandLabels islands={partition.islands} layout={layout} />}
       {note !== undefined && <SidesNote rect={note} fontSize={layout.fontSize} />}
       <ActionTarget layout={layout} />
       {showsTooltip && menus.message === undefined && preview === undefined && (
-        <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
+        <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} plan={plan} />}</WithFrame>
       )}
       <StageHint layout={layout} menus={menus} isDragging={preview !== undefined} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}

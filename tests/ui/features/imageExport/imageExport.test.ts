@@ -60,7 +60,7 @@ describe('the recording canvas', () => {
   const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly DisplayItem[] => {
     const recorder = createCanvasRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
     const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
-    painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], drawn: DEFAULT_DRAWN, scale: 2 });
+    painter.setOptions({ layout, colours, barriers: [], shaded: [], highlighted: 0, paused: [], drawn: DEFAULT_DRAWN, scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
     painter.update({ flights: { changed: flights, removed: [] }, members: quietFrame(5, 1).members });
     const stop = { time: 0, x: 400, y: 300 };

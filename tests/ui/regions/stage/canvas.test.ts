@@ -60,7 +60,7 @@ describe('playhead interpolation', () => {
 test('a delta holds only what changed', () => {
   const first = quietFrame(3, 1);
   const all = canvasDelta(undefined, first);
-  expect(Object.keys(all ?? {}).sort()).toEqual(['cut', 'flights', 'members', 'rings', 'walls']);
+  expect(Object.keys(all ?? {}).sort()).toEqual(['cut', 'flights', 'members', 'rings']);
   expect(canvasDelta(first, { ...first, time: first.time + 1 })).toBeUndefined();
 });
 
@@ -69,7 +69,7 @@ test('applying deltas of added, changed and removed messages reproduces the mess
   const [a, b, c, d] = [flight(1), flight(2), flight(3), flight(4)] as const;
   const lost = { ...b, lostAt: 5 };
   const frames = [[], [a, b, c], [b, c], [lost, c, d], [d], []].map((flights) => ({ ...quietFrame(3, 1), flights }));
-  let state = applyCanvasDelta({ flights: [], walls: [], cut: [], members: [], rings: [] }, {});
+  let state = applyCanvasDelta({ flights: [], cut: [], members: [], rings: [] }, {});
   const sent: unknown[] = [];
   for (const [i, frame] of frames.entries()) {
     const delta = canvasDelta(frames[i - 1], frame) ?? {};

@@ -27,7 +27,7 @@ import {
   rectsOverlap,
   type Segment,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 

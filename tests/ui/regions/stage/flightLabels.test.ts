@@ -24,6 +24,7 @@ import type { Flight, Frame } from '../../../../src/view/index.ts';
 import { cutLinks, flightOf, quietFrame } from '../../../view/buildFrame.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { partitionFrame } from './partitions.ts';
+import { planAround } from './plans.ts';
 
 const SLOW = 1 / 50;
 
@@ -109,7 +110,7 @@ describe.for([
   ['a phone in Chinese', layoutStage(5, { width: 390, height: 330 }, 42), zh],
 ] as const)('on %s', ([, layout, messages]) => {
   test.for(['paused', SLOW] as const)('labels at speed %s cover no member and no other label', (speed) => {
-    const labeller = createLabeller(layout, [], messages);
+    const labeller = createLabeller(planAround(layout), messages);
     const problems: string[] = [];
     const placements = new Map<string, unknown>();
     let shown = 0;
@@ -141,7 +142,7 @@ describe.for([
     const rects = [1, 2, 3].flatMap((to) => {
       const frame = { ...frameWith({ kind: 'vote', from: 4, to, sentAt: 0, lostAt: 5_000, arrivesAt: 10_000 }), ...network };
       return [1_000, 3_000, 6_000].flatMap((time) => {
-        const [group] = createLabeller(layout, [], messages)(frame, time, 'paused');
+        const [group] = createLabeller(planAround(layout, frame), messages)(frame, time, 'paused');
         return group?.label ? labelRectAt(group.label, time) : [];
       });
     });
@@ -166,7 +167,7 @@ test.each([2, 3, 4, 5])('the refusal of n%i does not lie on another voter’s li
   const layout = layoutStage(5, { width: 520, height: 520 });
   const frame = frameWith({ kind: 'reject', entryTerm: 0, from, to: 1, sentAt: 0, arrivesAt: 10_000 });
   for (const time of [2_000, 5_000, 8_000]) {
-    const rects = createLabeller(layout, [], ENGLISH)(frame, time, 'paused').flatMap(({ label }) =>
+    const rects = createLabeller(planAround(layout, frame), ENGLISH)(frame, time, 'paused').flatMap(({ label }) =>
       label ? labelRectAt(label, time) : [],
     );
     const others = [2, 3, 4, 5].filter((voter) => voter !== from);
@@ -178,7 +179,7 @@ test.each([165, 221])('a label’s line crosses no member on a phone’s stage o
   const layout = layoutStage(5, { width: 390, height }, 42);
   const lines = FRAMES.filter((_, i) => i % 5 === 0).flatMap((frame) => {
     const { barriers } = placeNetwork(frame, layout);
-    return createLabeller(layout, [], ENGLISH)(frame, frame.time, 0).flatMap(({ label, flights }) => {
+    return createLabeller(planAround(layout, frame), ENGLISH)(frame, frame.time, 0).flatMap(({ label, flights }) => {
       const flight = flights.find(({ id }) => id === label?.flight);
       const mark = flight && flightPosition(flight, frame.time, layout, barriers, true);
       return label && mark ? leaderLine(labelRectAt(label, frame.time), mark) : [];

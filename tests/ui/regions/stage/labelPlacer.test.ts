@@ -15,7 +15,7 @@ import {
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 

@@ -24,6 +24,7 @@ import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
 import { cardViews } from '../../stageCards.ts';
 import { createTestRoot } from '../../testRoot.ts';
+import { planAround } from './plans.ts';
 
 type Steps = readonly (readonly [number, Action])[];
 
@@ -46,16 +47,7 @@ function campaignTime(count: number): number {
 }
 
 function Members({ layout }: { readonly layout: StageLayout }) {
-  return (
-    <MemberLayer
-      className={undefined}
-      layout={layout}
-      walls={[]}
-      menus={useMenus(layout)}
-      hasRevisions={false}
-      shaded={new Set()}
-    />
-  );
+  return <MemberLayer className={undefined} plan={planAround(layout)} menus={useMenus(layout)} hasRevisions={false} />;
 }
 
 function draw(run: Run, layout: StageLayout): readonly Element[] {

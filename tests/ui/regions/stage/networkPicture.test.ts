@@ -41,12 +41,13 @@ function subsetsOf<Item>(items: readonly Item[]): Item[][] {
 }
 
 function problemsOf(frame: Frame, layout: StageLayout, needsWalls = false): string[] {
-  const { shape, walls, oneWayArc } = placeNetwork(frame, layout);
+  const network = placeNetwork(frame, layout);
+  const { shape, walls, oneWayArc } = network;
   const linksUnder = (pieces: readonly Segment[]) => pieces.flatMap((piece) => crossedLinks(layout, piece));
   const underWall = linksUnder(walls.flatMap(({ pieces }) => pieces));
   const underArc = linksUnder(oneWayArc?.pieces ?? []);
   return memberPairs(placedOrdinals(layout)).flatMap(([a, b]) => {
-    const { cut, walled, arrowAt } = linkView(frame, a, b, { layout, showsControls: false, hasRoles: true, draft: undefined });
+    const { cut, walled, arrowAt } = linkView(frame, a, b, { network, showsControls: false, hasRoles: true, draft: undefined });
     const cutDirections = Number(isCut(frame, a, b)) + Number(isCut(frame, b, a));
     // A cut link may pass through the gap that a wall has for another link.
     const isAcrossGap = shape.type === 'joinedByLink' && underWall.length > 0 && cutDirections === 2;

@@ -62,7 +62,16 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
     ui: 'ui',
     mono: 'mono',
   };
-  return { state: { ...frame, rings: [] }, layout, palette, labels: [], highlighted: 0, backgroundAt: () => 'stage', ...change };
+  return {
+    state: { ...frame, rings: [] },
+    layout,
+    barriers: [],
+    palette,
+    labels: [],
+    highlighted: 0,
+    backgroundAt: () => 'stage',
+    ...change,
+  };
 }
 
 describe('messages', () => {

@@ -22,7 +22,7 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
 import { allPartitions, partitionFrame } from './partitions.ts';
 
 /** Width, height and base radius. */

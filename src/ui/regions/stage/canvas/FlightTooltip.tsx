@@ -12,10 +12,10 @@ import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition } from '../geometry/flightPosition.ts';
-import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
+import { scissorsPosition } from '../geometry/layout.ts';
 import { distanceTo, type Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
+import type { StagePlan } from '../planStage.ts';
 import { drawnFlights } from './drawnFlights.ts';
 import { faultBadgeOf } from './messageMarks.ts';
 import { type FlightLabel, labelRectAt } from './paintLabels.ts';
@@ -34,7 +34,10 @@ interface FlightTooltipState {
   readonly click: () => boolean;
 }
 
-export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit) => void): FlightTooltipState {
+export function useFlightTooltip(
+  { layout, partition: { barriers } }: StagePlan,
+  openMenu: (hit: FlightHit) => void,
+): FlightTooltipState {
   const run = useRun();
   const drawn = useDrawn();
   const { selection, arrangement, settings, showDetails } = useApp();
@@ -52,10 +55,10 @@ export function useFlightTooltip(layout: StageLayout, openMenu: (hit: FlightHit)
     const { playing, factor } = run.state();
     const isInspecting = arrangement.getState().panels.includes('inspector');
     const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
-    const { flights, cut, walls } = run.drawnFrame();
+    const { flights } = run.drawnFrame();
     const time = run.playhead();
     const among = (isIncluded: (flight: Flight) => boolean, radius = hitRadius) =>
-      hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), cut, walls, time }, layout, point, radius, lag);
+      hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), barriers, time }, layout, point, radius, lag);
     const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
     const isOnLabel = isOn(LABELS_SELECTOR);
     const isOnScissors = isOn('[data-offer]') || isNearScissors(point);
@@ -132,17 +135,17 @@ const LABELS_SELECTOR = '[data-offer], [data-member-role], [data-member-value]';
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;
   readonly frame: Frame;
-  readonly layout: StageLayout;
+  readonly plan: StagePlan;
 }
 
-export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
+export function FlightTooltip({ tip, frame, plan: { layout, partition } }: FlightTooltipProps) {
   const { stage: messages, headline } = useMessages();
   const run = useRun();
   const { selection } = useApp();
   const popups = usePopups();
   const hasInspector = useHasInspector();
   const flight = frame.flights.find((each) => each.id === tip.flight);
-  const place = flight && flightPosition(flight, run.playhead(), layout, placeNetwork(frame, layout).barriers, false);
+  const place = flight && flightPosition(flight, run.playhead(), layout, partition.barriers, false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
   // The user may have rewound to before the message was sent.
   if (popups === undefined || hit === undefined || frame.time < hit.flight.sentAt) return undefined;

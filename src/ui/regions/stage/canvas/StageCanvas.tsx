@@ -10,17 +10,14 @@ import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.t
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import type { StageLayout } from '../geometry/layout.ts';
-import type { Point } from '../geometry/primitives.ts';
+import type { StagePlan } from '../planStage.ts';
 import { canvasDelta, type PaintOptions, type StageColours } from './canvasState.ts';
 import { mainThreadPainter, type PainterClient, workerPainter } from './painterClient.ts';
 import type { FlightLabel } from './paintLabels.ts';
 
 interface StageCanvasProps {
   readonly className: string | undefined;
-  readonly layout: StageLayout;
-  /** Areas of the islands without a quorum, which are shaded. */
-  readonly shaded: readonly (readonly Point[])[];
+  readonly plan: StagePlan;
   /** Id of the highlighted message; 0 = none. */
   readonly highlighted: number;
   /** Receives the labels that are drawn. */
@@ -38,7 +35,9 @@ interface SentState {
   isPlaying?: boolean;
 }
 
-export function StageCanvas({ className, layout, shaded, highlighted, labels, children }: StageCanvasProps) {
+export function StageCanvas({ className, plan, highlighted, labels, children }: StageCanvasProps) {
+  const { layout } = plan;
+  const { barriers, shaded } = plan.partition;
   const { tokens, scheduler } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef<SentState | undefined>(undefined);
@@ -68,7 +67,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, labels, ch
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
-    const options: PaintOptions = { layout, colours, drawn, shaded, highlighted, paused, scale: devicePixelRatio };
+    const options: PaintOptions = { layout, barriers, colours, drawn, shaded, highlighted, paused, scale: devicePixelRatio };
     const isUnchanged = shallow(options, before);
     const frame = run.drawnFrame();
     const delta = canvasDelta(last, frame);
@@ -88,7 +87,7 @@ export function StageCanvas({ className, layout, shaded, highlighted, labels, ch
   usePainter(sendUpdate, worker === undefined ? 'frame' : 'second');
   // Repaints at once when members move, to stay aligned with the SVG.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scheduler handles all other changes
-  useLayoutEffect(() => sendUpdate(shown), [layout, drawn]);
+  useLayoutEffect(() => sendUpdate(shown), [plan, drawn]);
 
   // Sized like the SVG, whose layout lags the container by a moment.
   const { width, height } = layout.box;

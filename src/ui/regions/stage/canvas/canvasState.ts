@@ -11,6 +11,7 @@ import {
   votersOf,
 } from '../../../../view/index.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
+import type { Barrier } from '../geometry/divideStage.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 
@@ -24,7 +25,7 @@ export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 
 }
 
 /** The cluster state that the canvas draws. */
-export interface CanvasState extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
+export interface CanvasState extends Pick<Frame, 'flights' | 'cut'> {
   /** By ordinal - 1. */
   readonly members: readonly Pick<MemberFrame, 'health'>[];
   readonly rings: readonly Ring[];
@@ -33,6 +34,7 @@ export interface CanvasState extends Pick<Frame, 'flights' | 'walls' | 'cut'> {
 /** Paint options, which change with the window, the theme and the pointer. */
 export interface PaintOptions {
   readonly layout: StageLayout;
+  readonly barriers: readonly Barrier[];
   readonly colours: StageColours;
   readonly drawn: Drawn;
   /** Areas of the islands without a quorum, which are shaded. */
@@ -75,7 +77,6 @@ export interface CanvasDelta extends Partial<Omit<CanvasState, 'flights'>> {
 export function canvasDelta(before: Frame | undefined, frame: Frame): CanvasDelta | undefined {
   const delta: { -readonly [K in keyof CanvasDelta]?: CanvasDelta[K] } = {};
   if (frame.flights !== before?.flights) delta.flights = diffFlights(before?.flights ?? [], frame.flights);
-  if (frame.walls !== before?.walls) delta.walls = frame.walls;
   if (frame.cut !== before?.cut) delta.cut = frame.cut;
   if (frame.members !== before?.members) {
     delta.members = frame.members.map(({ health }) => ({ health }));

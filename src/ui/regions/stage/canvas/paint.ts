@@ -3,9 +3,9 @@
  */
 
 import { type Flight, isCut } from '../../../../view/index.ts';
+import type { Barrier } from '../geometry/divideStage.ts';
 import { type FlightPosition, flightPosition } from '../geometry/flightPosition.ts';
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
 import { along, type Point } from '../geometry/primitives.ts';
 import type { CanvasState, StageColours } from './canvasState.ts';
 import type { Pen } from './glyphShapes.ts';
@@ -36,6 +36,7 @@ export interface StageScene {
   readonly state: CanvasState;
   readonly time: number;
   readonly layout: StageLayout;
+  readonly barriers: readonly Barrier[];
   readonly palette: StagePalette;
   readonly labels: readonly FlightLabel[];
   /** Id of the highlighted message; 0 = none. */
@@ -54,7 +55,7 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
   paintRings(pen, state.rings, time, layout, palette);
   const labels = scene.labels.flatMap((label) => {
     const flight = state.flights.find(({ id }) => id === label.flight);
-    const mark = flight && flightPosition(flight, time, layout, placeNetwork(state, layout).barriers, true);
+    const mark = flight && flightPosition(flight, time, layout, scene.barriers, true);
     return flight === undefined || mark === undefined ? [] : { label, mark, term: flight.term, rect: labelRectAt(label, time) };
   });
   for (const { rect, mark, term } of labels) paintLeaderLine(pen, rect, mark, palette.hue(term));
@@ -64,8 +65,7 @@ export function paintStage(pen: StagePen, scene: StageScene): void {
 
 /** Paints the messages between members. */
 function paintFlights(pen: StagePen, scene: StageScene): void {
-  const { state, layout } = scene;
-  const { barriers } = placeNetwork(state, layout);
+  const { state, layout, barriers } = scene;
   const placed: { readonly flight: Flight; readonly at: FlightPosition }[] = [];
   /** The messages that wait at the same point of a link are drawn as the oldest, with their count. */
   const queues = new Map<string, { readonly flight: Flight; readonly at: FlightPosition; count: number }>();

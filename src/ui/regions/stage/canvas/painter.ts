@@ -25,7 +25,7 @@ export function createPainter(canvas: Paintable): StagePainter {
   const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;
   let palette: StagePalette | undefined;
-  let state: CanvasState = { flights: [], walls: [], cut: [], members: [], rings: [] };
+  let state: CanvasState = { flights: [], cut: [], members: [], rings: [] };
   let labels: readonly FlightLabel[] = [];
   return {
     setOptions(next) {
@@ -40,7 +40,7 @@ export function createPainter(canvas: Paintable): StagePainter {
     },
     paint(time) {
       if (options === undefined || palette === undefined || pen === null) return;
-      const { layout, colours, drawn, shaded, highlighted, paused, scale } = options;
+      const { layout, barriers, colours, drawn, shaded, highlighted, paused, scale } = options;
       const width = Math.round(layout.box.width * scale);
       const height = Math.round(layout.box.height * scale);
       // Setting the size clears a canvas, so it is set only right before painting.
@@ -55,6 +55,7 @@ export function createPainter(canvas: Paintable): StagePainter {
         state: { ...state, rings, flights: drawnFlights(state.flights, drawn) },
         time,
         layout,
+        barriers,
         palette,
         labels,
         highlighted,

@@ -1,12 +1,7 @@
 /** The clients' cards beside the members. */
 
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
-import { cutState, isWalled } from '../../../../view/index.ts';
-import { useFrame } from '../../../core/hooks.ts';
-import { linkSegment, memberPairs, placedOrdinals } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
-import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
+import type { StagePlan } from '../planStage.ts';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
 import { type ClientCard, cardKey, placeClientCards } from './clientCards.ts';
@@ -14,35 +9,11 @@ import { useClientViews } from './useClientViews.ts';
 
 const CardsContext = createContext<readonly ClientCard[]>([]);
 
-interface ProviderProps extends FaultLabelsProps {
-  /** The clients are in the list below the members. */
-  readonly isListed: boolean;
-  readonly children: ReactNode;
-}
-
 /** Places the cards once, for their layer and for the labels of messages, without re-rendering the stage. */
-export function ClientCardsProvider({ children, isListed, ...stage }: ProviderProps) {
-  const { layout, walls, occupied } = stage;
-  const faults = usePlacedFaultLabels(stage);
+export function ClientCardsProvider({ plan, children }: { readonly plan: StagePlan; readonly children: ReactNode }) {
   // Beside moving members, a card would find another place in every frame.
-  const views = useClientViews((all) => (isListed || layout.isMoving ? [] : all));
-  const cut = useFrame(
-    (frame) =>
-      memberPairs(placedOrdinals(layout)).filter(
-        ([a, b]) => cutState(frame, a, b) !== 'none' && !isWalled(placeNetwork(frame, layout), a, b),
-      ),
-    deepEqual,
-  );
-  const cards = useMemo(
-    () =>
-      placeClientCards(views, {
-        layout,
-        walls,
-        labels: [...occupied, ...faults],
-        cutLinks: cut.map(([a, b]) => linkSegment(layout, a, b)),
-      }),
-    [views, layout, walls, occupied, faults, cut],
-  );
+  const views = useClientViews((all) => (plan.hasList || plan.layout.isMoving ? [] : all));
+  const cards = useMemo(() => placeClientCards(views, plan), [views, plan]);
   return <CardsContext value={cards}>{children}</CardsContext>;
 }
 

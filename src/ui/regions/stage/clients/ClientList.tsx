@@ -4,7 +4,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { EDGE } from '../geometry/labelPlacer.ts';
 import { useBox } from '../geometry/useBox.ts';
-import type { FaultLabelsProps } from '../links/FaultLabels.tsx';
+import type { StagePlan } from '../planStage.ts';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
@@ -13,13 +13,13 @@ import { knownRows } from './knownRows.ts';
 import { type ListedClient, listCards, sideCards, stackCards } from './listCards.ts';
 import { useListedClients, useListFont } from './useListedClients.ts';
 
-/** The list has this height below the members. Without a height, it stands on both sides of them. */
-export function ClientList({ layout, walls, occupied, height }: FaultLabelsProps & { readonly height: number }) {
+/** The list stands below the members, or on both sides of them. */
+export function ClientList({ plan }: { readonly plan: StagePlan }) {
+  const { layout, listHeight: height } = plan;
   const clients = useListedClients();
   const font = useListFont();
   const { knownKeys } = useMessages().stage;
-  const scene = { layout, walls, labels: occupied };
-  const cards = height > 0 ? listCards(clients, scene, height, font, knownKeys) : sideCards(clients, scene, font, knownKeys);
+  const cards = height > 0 ? listCards(clients, plan, height, font, knownKeys) : sideCards(clients, plan, font, knownKeys);
   return <Cards clients={clients} cards={cards} width={layout.box.width} />;
 }
 

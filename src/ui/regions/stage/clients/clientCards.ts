@@ -93,6 +93,14 @@ export function fitsAll(outlines: readonly CardOutline[], scene: CardScene, isRo
   return placeAll(requests, scene).length === outlines.length;
 }
 
+export function hasRoomAt(members: readonly number[], layout: StageLayout): boolean {
+  return fitsAll(
+    members.map((member) => ({ member, bars: 0 })),
+    { layout, walls: [], labels: [] },
+    true,
+  );
+}
+
 function heightOf(rows: number, font: TextFont): number {
   return rows * lineHeight(font) + Math.round(PADDING * font.fontSize);
 }

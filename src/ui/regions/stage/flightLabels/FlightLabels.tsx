@@ -6,27 +6,21 @@ import { usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { useClientCards } from '../clients/ClientLayer.tsx';
-import { type FaultLabelsProps, usePlacedFaultLabels } from '../links/FaultLabels.tsx';
+import type { StagePlan } from '../planStage.ts';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
 
-interface FlightLabelsProps extends FaultLabelsProps {
+interface FlightLabelsProps {
+  readonly plan: StagePlan;
   readonly onChange: (labels: readonly FlightLabel[]) => void;
 }
 
-export function FlightLabels({ onChange, ...stage }: FlightLabelsProps) {
+export function FlightLabels({ plan, onChange }: FlightLabelsProps) {
   const messages = useMessages();
   const run = useRun();
   const drawn = useDrawn();
-  const { layout, occupied } = stage;
-  const faults = usePlacedFaultLabels(stage);
   const cards = useClientCards();
-  // By content, since the partition's views are rebuilt whenever a member changes.
-  const obstacles = JSON.stringify([occupied, faults]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: see `obstacles`; another run has other messages with the same ids
-  const labeller = useMemo(
-    () => createLabeller(layout, [...occupied, ...faults], messages, drawn),
-    [layout, obstacles, messages, drawn, run],
-  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other messages with the same ids
+  const labeller = useMemo(() => createLabeller(plan, messages, drawn), [plan, messages, drawn, run]);
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);
   const sent = useRef(groups);
   // A pause labels every message, which takes long under load. So the pause is painted first.

@@ -5,9 +5,8 @@ import type { Flight, Frame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
 import { flightPosition } from '../geometry/flightPosition.ts';
-import type { StageLayout } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
+import type { StagePlan } from '../planStage.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
 import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
 
@@ -27,10 +26,8 @@ const MAX_GROUPS = 8;
  */
 type Labeller = (frame: Frame, time: number, speed: number | 'paused', cards?: readonly Rect[]) => readonly LabelledGroup[];
 
-/** @param occupied the labels of walls, islands and faults */
 export function createLabeller(
-  layout: StageLayout,
-  occupied: readonly Rect[],
+  { layout, labels, partition: { barriers, cutMarks } }: StagePlan,
   messages: Messages,
   drawn: Drawn = DEFAULT_DRAWN,
 ): Labeller {
@@ -44,7 +41,6 @@ export function createLabeller(
       return groups;
     const isContinued = isPlaying && last?.isPlaying === true && time >= last.time;
     last = { flights: frame.flights, time, isPlaying, cards };
-    const { barriers, cutMarks } = placeNetwork(frame, layout);
     const positionAt = (flight: Flight, at: number) => flightPosition(flight, at, layout, barriers, true);
     const fateOf = (flight: Flight) => {
       const fate = positionAt(flight, time)?.fate;
@@ -61,7 +57,7 @@ export function createLabeller(
     const marks = new Map<number, readonly Point[]>();
     const scene = {
       layout,
-      occupied: [...occupied, ...(cards ?? [])],
+      occupied: [...labels, ...(cards ?? [])],
       walls: barriers.flatMap(({ pieces }) => pieces),
       cutMarks,
       marksAt(at: number) {

@@ -6,7 +6,7 @@ import type { RingOptions } from './ring.ts';
 import { hasRoomForWall, linesAround } from './wallPosition.ts';
 
 /** See `layoutStage`. */
-interface LayoutRequest extends Omit<RingOptions, 'apart'> {
+export interface LayoutRequest extends Omit<RingOptions, 'apart'> {
   readonly ordinals: readonly number[];
   /** The neighbours on one side of a wall. */
   readonly side: readonly number[];

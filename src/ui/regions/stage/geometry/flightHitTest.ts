@@ -1,9 +1,9 @@
 /** Finds the message under the pointer, allowing for the distance that it has moved since the user aimed. */
 
 import type { Flight, Frame } from '../../../../view/index.ts';
+import type { Barrier } from './divideStage.ts';
 import { type FlightPosition, flightPosition } from './flightPosition.ts';
 import type { StageLayout } from './layout.ts';
-import { placeNetwork } from './networkPicture.ts';
 import type { Point } from './primitives.ts';
 
 /** A message and its position at the time of the hit test. */
@@ -17,13 +17,12 @@ export interface FlightHit {
  * now.
  */
 export function hitTestFlights(
-  { flights, cut, walls, time }: Pick<Frame, 'flights' | 'cut' | 'walls' | 'time'>,
+  { flights, time, barriers }: Pick<Frame, 'flights' | 'time'> & { readonly barriers: readonly Barrier[] },
   layout: StageLayout,
   point: Point,
   hitRadius: number,
   lag: number,
 ): FlightHit | undefined {
-  const { barriers } = placeNetwork({ cut, walls }, layout);
   let best: FlightHit | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const flight of flights) {

@@ -2,11 +2,19 @@
  * Places the marks that show the network's shape: walls between groups, a gap for a joining link, and the arc of a one-way member.
  */
 
-import { areTogether, cutLinksAmong, type Frame, hasLink, type NetworkShape, networkShape } from '../../../../view/index.ts';
+import {
+  areTogether,
+  cutLinksAmong,
+  type Frame,
+  hasLink,
+  isWalled,
+  type NetworkShape,
+  networkShape,
+} from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { groupsOf, linksAcross } from '../../../core/run/linkLists.ts';
 import { type Barrier, type Division, divideStage, type PlacedWall } from './divideStage.ts';
-import { placedOrdinals, positionOf, type StageLayout, scissorsPosition } from './layout.ts';
+import { linkSegment, memberPairs, placedOrdinals, positionOf, type StageLayout, scissorsPosition } from './layout.ts';
 import { roleLineRect } from './memberBounds.ts';
 import {
   along,
@@ -27,27 +35,26 @@ export interface NetworkPicture extends Division {
   readonly barriers: readonly Barrier[];
   /** The positions of the cuts that no barrier stands for. */
   readonly cutMarks: readonly Point[];
+  /** The cut links that no wall replaces. */
+  readonly cutLinks: readonly Segment[];
 }
 
 /** `walls` only suggests positions. */
 export type NetworkState = Pick<Frame, 'cut' | 'walls'>;
 
-const pictures = new WeakMap<StageLayout, NetworkState & { readonly picture: NetworkPicture }>();
-
-/** Memoized, because the canvas needs it in every frame. */
 export function placeNetwork({ cut, walls: drawnWalls }: NetworkState, layout: StageLayout): NetworkPicture {
-  const cached = pictures.get(layout);
-  if (cached?.cut === cut && cached.walls === drawnWalls) return cached.picture;
   const shape = networkShape(cut, placedOrdinals(layout));
   const { walls, cells } = divisionOf(shape, drawnWalls, layout);
   const oneWayArc = shape.type === 'oneWay' ? arcAround(shape.member, layout) : undefined;
   const barriers = oneWayArc === undefined ? walls : [oneWayArc];
-  const cutMarks = cutLinksAmong(cut, placedOrdinals(layout))
+  const cuts = cutLinksAmong(cut, placedOrdinals(layout));
+  const cutMarks = cuts
     .filter((link) => !barriers.some(({ links }) => hasLink(links, ...link)))
     .map((link) => scissorsPosition(layout, ...link));
-  const picture = { shape, walls, cells, oneWayArc, barriers, cutMarks };
-  pictures.set(layout, { cut, walls: drawnWalls, picture });
-  return picture;
+  const cutLinks = memberPairs(placedOrdinals(layout))
+    .filter((link) => areTogether(cuts, ...link) && !isWalled({ walls }, ...link))
+    .map((link) => linkSegment(layout, ...link));
+  return { shape, walls, cells, oneWayArc, barriers, cutMarks, cutLinks };
 }
 
 function divisionOf(shape: NetworkShape, drawnWalls: Frame['walls'], layout: StageLayout): Division {

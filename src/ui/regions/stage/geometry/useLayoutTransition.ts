@@ -19,7 +19,7 @@ export function useLayoutTransition(target: StageLayout, animatesResize: boolean
   useLayoutEffect(() => {
     const from = shown.current;
     const duration = tokens.ms('--dur-wall');
-    const isReseated = from.box === target.box && (from.isMoving || seatsKey(from) !== seatsKey(target));
+    const isReseated = deepEqual(from.box, target.box) && (from.isMoving || seatsKey(from) !== seatsKey(target));
     if (!(animatesResize || isReseated) || deepEqual(from.members, target.members) || duration === 0) return;
     let since: number | undefined;
     setTransition({ from, to: target, fraction: 0 });

@@ -8,8 +8,8 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useSelection } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
-import type { Rect, Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
+import type { StagePlan } from '../planStage.ts';
 import { FaultLabels } from './FaultLabels.tsx';
 import { describeLink, type LinkView, linkView } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
@@ -17,19 +17,16 @@ import { rulesOf } from './sharedLabels.ts';
 
 interface LinkLayerProps {
   readonly className: string | undefined;
-  readonly layout: StageLayout;
+  readonly plan: StagePlan;
   readonly menus: Menus;
   /** The links that the current drag would cut. */
   readonly draft: Links | undefined;
-  /** The walls that are drawn. */
-  readonly walls: readonly Segment[];
-  /** The labels of walls and islands. */
-  readonly captions: readonly Rect[];
   /** Drawn above the links and below the controls of the hovered link. */
   readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, walls, captions, children }: LinkLayerProps) {
+export function LinkLayer({ className, plan, menus, draft, children }: LinkLayerProps) {
+  const { layout, partition } = plan;
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
   const messages = all.stage;
@@ -44,7 +41,7 @@ export function LinkLayer({ className, layout, menus, draft, walls, captions, ch
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { layout, showsControls: showsControls(a, b), hasRoles, draft, messages: all }),
+        linkView(frame, a, b, { network: partition, showsControls: showsControls(a, b), hasRoles, draft, messages: all }),
       ),
     sameViews,
   );
@@ -94,7 +91,7 @@ export function LinkLayer({ className, layout, menus, draft, walls, captions, ch
           />
         ))}
       </g>
-      <FaultLabels layout={layout} walls={walls} occupied={captions} />
+      <FaultLabels plan={plan} />
       {children}
       {views.map(
         (view) =>

@@ -13,8 +13,7 @@ import {
   rulesBetween,
 } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
-import type { StageLayout } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
+import type { NetworkPicture } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 
 /**
@@ -47,7 +46,7 @@ export interface LinkView {
 }
 
 interface LinkViewOptions {
-  readonly layout: StageLayout;
+  readonly network: NetworkPicture;
   readonly showsControls: boolean;
   readonly hasRoles: boolean;
   /** Omitted: rules are not shown. */
@@ -58,7 +57,11 @@ interface LinkViewOptions {
 
 export type LinkFaults = Pick<LinkView, 'a' | 'b' | 'cut' | 'latency' | 'rules'>;
 
-export function linkFaults(frame: Frame, a: number, b: number, messages: Messages | undefined): LinkFaults {
+export interface LinkFacts extends Pick<Frame, 'cut' | 'environment'> {
+  readonly faults: Pick<Frame['faults'], 'rules' | 'latencies'>;
+}
+
+export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Messages | undefined): LinkFaults {
   const cut = cutState(frame, a, b);
   return {
     a,
@@ -76,10 +79,10 @@ export function linkFaults(frame: Frame, a: number, b: number, messages: Message
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, showsControls, hasRoles, draft, messages } = options;
+  const { network, showsControls, hasRoles, draft, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
-  const { shape, walls } = placeNetwork(frame, layout);
+  const { shape, walls } = network;
   const emphasis = emphasisOf(frame, [a, b], hasRoles);
   const joinsSides = shape.type === 'joinedByLink' && areTogether([shape.link], a, b);
   return {

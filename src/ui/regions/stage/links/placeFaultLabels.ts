@@ -27,6 +27,8 @@ export interface FaultLabel {
   readonly isSetting?: true;
 }
 
+export type PlacedFaultLabel = Rect & Pick<FaultLabel, 'isSetting'> & { readonly text: string };
+
 /** From the middle of a link outwards. */
 const FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 
@@ -36,7 +38,7 @@ export function placeFaultLabels(
   layout: StageLayout,
   walls: readonly Segment[],
   occupied: readonly Rect[],
-): readonly (Rect & Pick<FaultLabel, 'isSetting'> & { readonly text: string })[] {
+): readonly PlacedFaultLabel[] {
   const place = createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: occupied });
   const middle = meanOf(layout.members);
   const sizeOf = (text: string) => {

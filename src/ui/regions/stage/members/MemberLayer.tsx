@@ -5,10 +5,10 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
+import { isPlaced, positionOf } from '../geometry/layout.ts';
 import { hasOneRoleLine, hasTermInside, MINI_LOG } from '../geometry/memberBounds.ts';
-import type { Segment } from '../geometry/primitives.ts';
 import type { Menus } from '../menus/useMenus.ts';
+import type { StagePlan } from '../planStage.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
 import { MemberNode } from './MemberNode.tsx';
 import {
@@ -23,15 +23,12 @@ import {
 
 interface MemberLayerProps {
   readonly className: string | undefined;
-  readonly layout: StageLayout;
-  readonly walls: readonly Segment[];
+  readonly plan: StagePlan;
   readonly menus: Menus;
   readonly hasRevisions: boolean;
-  /** Members in islands without a quorum, whose background is shaded. */
-  readonly shaded: ReadonlySet<number>;
 }
 
-export function MemberLayer({ className, layout, walls, menus, hasRevisions, shaded }: MemberLayerProps) {
+export function MemberLayer({ className, plan: { layout, walls, partition }, menus, hasRevisions }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
   const drawn = useDrawn();
@@ -48,7 +45,7 @@ export function MemberLayer({ className, layout, walls, menus, hasRevisions, sha
           window,
           hasRevisions,
           hidesNotes: !drawn.notes,
-          shaded: shaded.has(member.ordinal),
+          shaded: partition.shadedMembers.has(member.ordinal),
           roleText(word) {
             const role = drawnRoleLabel(word, drawn);
             const [fault] = describeMachine(frame, member.ordinal, messages);

@@ -1,34 +1,20 @@
 /** Draws partitions: the shading and labels of islands, walls with their remove buttons, the one-way arc, and a drag's preview. */
 
 import { AnimatePresence, m } from 'framer-motion';
-import type { IslandAbility } from '../../../../view/index.ts';
+import { deepEqual } from '../../../../base/index.ts';
+import { type Frame, type IslandAbility, islandAbility } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
+import { useFrame } from '../../../core/hooks.ts';
 import { linksAcross } from '../../../core/run/linkLists.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import type { Barrier, PlacedWall } from '../geometry/divideStage.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { type Point, type Rect, segmentsOf } from '../geometry/primitives.ts';
+import { type Point, segmentsOf } from '../geometry/primitives.ts';
 import { round, roundedPath, segmentsPath } from '../geometry/svgPaths.ts';
-import type { IslandArea } from './islandLayout.ts';
-import type { IslandCaption } from './partitionLabels.ts';
+import type { IslandView, OneWayView, WallView } from './placePartition.ts';
 import type { DragPreview } from './useStageDrag.ts';
 import styles from './Walls.module.css';
-
-export interface IslandView extends IslandArea {
-  readonly label: string;
-  readonly members: readonly number[];
-  readonly needed: number;
-  /** Number of voters in the island that can decide together. */
-  readonly reached: number;
-  readonly hasQuorum: boolean;
-  readonly ability: IslandAbility;
-  /** The highest term in the island, which gives its dots their hue. */
-  readonly term: number;
-  /** Undefined if there is no room for it. */
-  readonly caption: IslandCaption | undefined;
-}
 
 /** Shades the islands that have no quorum. */
 export function IslandShading({ islands }: { readonly islands: readonly IslandView[] }) {
@@ -58,8 +44,9 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
 /** Labels each island with its letter, its quorum dots and, if that is certain, whether it can commit. */
 export function IslandLabels({ islands, layout }: { readonly islands: readonly IslandView[]; readonly layout: StageLayout }) {
   const messages = useMessages().stage;
+  const views = useFrame((frame) => islands.map((island) => ({ ...island, ...statusOf(frame, island) })), deepEqual);
   if (!useDisclosure().explanations) return undefined;
-  return islands.map(
+  return views.map(
     ({ label, term, hasQuorum, needed, reached, ability, caption }) =>
       caption && (
         <div
@@ -89,12 +76,11 @@ export function IslandLabels({ islands, layout }: { readonly islands: readonly I
   );
 }
 
-export interface WallView extends PlacedWall {
-  /** The islands that it separates, as `A | B`; '' if none. */
-  readonly name: string;
-  /** Its remove button. Only an innermost wall has one, if there is room. */
-  readonly label: Rect | undefined;
-  readonly isMovable: boolean;
+/** The highest term in the island gives its dots their hue. */
+function statusOf(frame: Frame, { label, members }: IslandView): { term: number; reached: number; ability: IslandAbility } {
+  const island = frame.islands.find((each) => each.label === label);
+  const term = Math.max(0, ...members.map((ordinal) => frame.members[ordinal - 1]?.term ?? 0));
+  return { term, reached: island?.reached ?? 0, ability: island ? islandAbility(frame, island) : 'uncertain' };
 }
 
 export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (links: Links) => void }) {
@@ -154,10 +140,6 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
  */
 export function WallGrip({ walls: [wall] }: { readonly walls: readonly WallView[] }) {
   return wall?.isMovable && <path className={styles.grip} data-wall-grip d={segmentsPath(wall.pieces)} />;
-}
-
-export interface OneWayView extends Barrier {
-  readonly label: Rect | undefined;
 }
 
 /** The one mark for all that a member cannot send, or cannot receive. */

@@ -1,10 +1,11 @@
 /** The forms and candidate positions of the labels of walls and islands. */
 
+import type { Messages } from '../../../../i18n/index.ts';
 import type { Island } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import type { Barrier } from '../geometry/divideStage.ts';
-import type { Label } from '../geometry/labelPlacer.ts';
-import { memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
+import { createPlacer, type Label, maximizeButtonRect } from '../geometry/labelPlacer.ts';
+import { linkSegments, memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import {
   along,
@@ -108,4 +109,26 @@ export function islandLabel(
       }
   }
   return { candidates: candidates() };
+}
+
+/** The free space for the note that accompanies the move buttons: near the top, or else on links, if there is any. */
+export function placeSidesNote(
+  layout: StageLayout,
+  walls: readonly Segment[],
+  occupied: readonly Rect[],
+  { howToChooseSides, clockWaits }: Messages['stage'],
+): Rect | undefined {
+  const length = Math.max(textWidth(howToChooseSides, layout), textWidth(clockWaits, layout));
+  // The extra width is for the padding, and for lines that break early.
+  const sizeOf = (lines: number) => ({ width: length / lines + 2.5 * layout.fontSize, height: lines * lineHeight(layout) + 6 });
+  function* candidates() {
+    for (const lines of [1, 2, 3]) yield* gridOver(layout.box, sizeOf(lines), ({ x, y }) => 4 * y - x);
+  }
+  const place = createPlacer({
+    ring: layout,
+    links: linkSegments(layout),
+    walls,
+    labels: [maximizeButtonRect(layout), ...occupied],
+  });
+  return place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });
 }

@@ -3,11 +3,10 @@
 import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useRun } from '../../../core/hooks.ts';
 import type { PlacedWall } from '../geometry/divideStage.ts';
-import { isPlaced, type StageLayout } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
+import { isPlaced } from '../geometry/layout.ts';
 import { distanceBetween, type Point } from '../geometry/primitives.ts';
+import type { StagePlan } from '../planStage.ts';
 import { type Gesture, memberGesture, strokeGesture, wallGesture } from './gestures.ts';
 
 /** A pointer that moves less than this is a click, px. */
@@ -40,10 +39,9 @@ interface Drag {
 }
 
 /** A line may begin on a link, never on a member or a button. */
-export function useStageDrag(layout: StageLayout): StageDrag {
+export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
   const { actions, stageTool } = useApp();
   const messages = useMessages().stage;
-  const run = useRun();
   const [preview, setPreview] = useState<DragPreview>();
   const drag = useRef<Drag>(undefined);
   const dragged = useRef(false);
@@ -54,7 +52,7 @@ export function useStageDrag(layout: StageLayout): StageDrag {
     if (member === 0) return { gesture: strokeGesture(path, line, layout), trail: [...path], member: undefined };
     // The member may have been removed meanwhile.
     if (!isPlaced(layout, member)) return undefined;
-    const gesture = memberGesture(member, line, placeNetwork(run.drawnFrame(), layout), layout);
+    const gesture = memberGesture(member, line, partition, layout);
     return { gesture, trail: [], member: { ...to, ordinal: member } };
   }
 
@@ -97,7 +95,7 @@ export function useStageDrag(layout: StageLayout): StageDrag {
       dragged.current = false;
       const pressed = event.target;
       if (event.button !== 0 || !event.isPrimary || !(pressed instanceof Element)) return;
-      const wall = pressed.closest('[data-wall-grip]') ? placeNetwork(run.drawnFrame(), layout).walls[0] : undefined;
+      const wall = pressed.closest('[data-wall-grip]') ? partition.walls[0] : undefined;
       const { stageMember, moveMember } = pressed.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
       const member = Number(stageMember ?? moveMember ?? 0);
       if (wall === undefined && member === 0 && pressed.closest('[data-wall],button') !== null) return;

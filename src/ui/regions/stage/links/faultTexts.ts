@@ -1,32 +1,13 @@
-/** The texts that name the faults that many links share, and the latency and newest rule of each other link. */
-import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
-import { type Frame, presentOrdinals } from '../../../../view/index.ts';
-import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame } from '../../../core/hooks.ts';
-import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { memberPairs } from '../geometry/layout.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { type LinkFaults, linkFaults } from './linkView.ts';
+import { type LinkFacts, type LinkFaults, linkFaults } from './linkView.ts';
 import type { FaultLabel } from './placeFaultLabels.ts';
 import { rulesOf, sharedLabels } from './sharedLabels.ts';
 
-/** In order of priority. The list keeps its identity until a text changes. */
-export function useFaultLabels(): readonly FaultLabel[] {
-  const all = useMessages();
-  const drawn = useDrawn();
-  const frame = useFrame(
-    (current) => current,
-    (a, b) => a.faults === b.faults && a.cut === b.cut && presentOrdinals(a).join() === presentOrdinals(b).join(),
-  );
-  const labels = useMemo(() => faultLabelsOf(frame, all, drawn), [frame, all, drawn]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: compared by content, since a fault without a label must not repeat the layout
-  return useMemo(() => labels, [JSON.stringify(labels)]);
-}
-
-function faultLabelsOf(frame: Frame, all: Messages, drawn: Drawn): readonly FaultLabel[] {
-  const ordinals = presentOrdinals(frame);
+/** In order of priority. */
+export function faultLabelsOf(frame: LinkFacts, ordinals: readonly number[], all: Messages, drawn: Drawn): readonly FaultLabel[] {
   const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all));
   const held = frame.faults.rules
     .flatMap((rule) => (rule.type === 'hold' ? rule.links : []))
@@ -38,7 +19,7 @@ function faultLabelsOf(frame: Frame, all: Messages, drawn: Drawn): readonly Faul
 }
 
 /** The scenario's latencies, on the links that no fault has cut or slowed. Many links with the default share a label. */
-function latencyLabels({ environment }: Frame, links: readonly LinkFaults[], messages: StageMessages): readonly FaultLabel[] {
+function latencyLabels({ environment }: LinkFacts, links: readonly LinkFaults[], messages: StageMessages): readonly FaultLabel[] {
   const textOf = (time = environment.latency) => messages.latency(time / 1_000);
   const labels = links
     .filter(({ cut, latency }) => cut !== 'both' && latency === undefined)

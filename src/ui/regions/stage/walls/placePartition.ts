@@ -1,21 +1,40 @@
-/** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
+/** Places everything that a partition adds to the stage: walls with their buttons, and the areas and labels of islands. */
 
-import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
-import { type Frame, islandAbility } from '../../../../view/index.ts';
-import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame } from '../../../core/hooks.ts';
+import type { Island } from '../../../../view/index.ts';
 import { namedIslands } from '../../../core/run/partitionSides.ts';
-import { useDrawn } from '../../../core/views/drawnContext.ts';
+import type { Barrier, PlacedWall } from '../geometry/divideStage.ts';
 import { createPlacer, maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import { linkSegments, type StageLayout } from '../geometry/layout.ts';
-import { placeNetwork } from '../geometry/networkPicture.ts';
+import { type NetworkPicture, type NetworkState, placeNetwork } from '../geometry/networkPicture.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
-import { islandArea, separatedIslands } from './islandLayout.ts';
-import { islandLabel, oneWayLabel, wallButton } from './partitionLabels.ts';
-import type { IslandView, OneWayView, WallView } from './Walls.tsx';
+import { type IslandArea, islandArea, separatedIslands } from './islandLayout.ts';
+import { type IslandCaption, islandLabel, oneWayLabel, wallButton } from './partitionLabels.ts';
 
-interface PartitionViews {
+type IslandFacts = Pick<Island, 'label' | 'members' | 'needed' | 'hasQuorum'>;
+
+export interface PartitionFacts extends NetworkState {
+  readonly islands: readonly IslandFacts[];
+}
+
+export interface IslandView extends IslandFacts, IslandArea {
+  /** Undefined if there is no room for it. */
+  readonly caption: IslandCaption | undefined;
+}
+
+export interface WallView extends PlacedWall {
+  /** The islands that it separates, as `A | B`; '' if none. */
+  readonly name: string;
+  /** Its remove button. Only an innermost wall has one, if there is room. */
+  readonly label: Rect | undefined;
+  readonly isMovable: boolean;
+}
+
+export interface OneWayView extends Barrier {
+  readonly label: Rect | undefined;
+}
+
+export interface PlacedPartition extends NetworkPicture {
   readonly islands: readonly IslandView[];
   readonly walls: readonly WallView[];
   /** The straight pieces of all walls. */
@@ -30,49 +49,15 @@ interface PartitionViews {
   readonly letters: ReadonlyMap<number, string>;
 }
 
-export function usePartitionViews(layout: StageLayout, hasListBelow: boolean): PartitionViews {
-  const messages = useMessages().stage;
-  const { quorum = false } = useDrawn();
-  const frame = useFrame((current) => current, isSamePartitioning);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(
-    () => placePartition(frame, layout, messages, quorum, hasListBelow),
-    [islandsKey(frame), frame.cut, frame.walls, layout, messages, quorum, hasListBelow],
-  );
-  return useMemo(() => {
-    const islands = placed.islands.map((before): IslandView => {
-      const island = frame.islands.find(({ label }) => label === before.label) ?? before;
-      const terms = island.members.map((ordinal) => frame.members[ordinal - 1]?.term ?? 0);
-      return { ...before, reached: island.reached, ability: islandAbility(frame, island), term: Math.max(0, ...terms) };
-    });
-    return { ...placed, islands };
-  }, [placed, frame]);
-}
-
-/** Changes when the labels of islands must be placed again. */
-export function islandsKey({ islands }: Frame): string {
-  return islands.map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join()).join(' ');
-}
-
-/** An unpartitioned cluster has no island labels, so changes to its members are ignored. */
-function isSamePartitioning(a: Frame, b: Frame): boolean {
-  const isWhole = a.islands.length < 2 && b.islands.length < 2;
-  return (
-    a.walls === b.walls &&
-    a.cut === b.cut &&
-    (isWhole || (a.islands === b.islands && a.members === b.members && a.faults === b.faults))
-  );
-}
-
-/** Positions everything that a partition adds to the stage. */
 export function placePartition(
-  frame: Pick<Frame, 'islands' | 'cut' | 'walls'>,
+  frame: PartitionFacts,
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'groupAbility' | 'oneWay'>,
   hasIslandLabels = true,
   hasListBelow = false,
-) {
-  const { shape, walls: placedWalls, cells, oneWayArc } = placeNetwork(frame, layout);
+): PlacedPartition {
+  const network = placeNetwork(frame, layout);
+  const { shape, walls: placedWalls, cells, oneWayArc } = network;
   const groups = namedIslands(frame, shape);
   const lines = placedWalls.flatMap((wall) => wall.pieces);
   const captions: Rect[] = [];
@@ -114,6 +99,7 @@ export function placePartition(
     lettered.flatMap(({ label, members }) => (members.some((member) => side.includes(member)) ? { label, members: side } : [])),
   );
   return {
+    ...network,
     islands,
     walls,
     lines,

@@ -1,0 +1,77 @@
+/**
+ * Lays out the stage: the members, then the walls, and then the labels of walls, islands and faults. The result is the stage's plan,
+ * which the layers only draw. The clients' cards are a second step (`clients/clientCards.ts`), because they change more often.
+ */
+import type { Messages } from '../../../i18n/index.ts';
+import { type Frame, memoize } from '../../../view/index.ts';
+import type { Drawn } from '../../core/views/drawnParts.ts';
+import { chooseLayout, type LayoutRequest } from './geometry/chooseLayout.ts';
+import { placedOrdinals, type StageLayout, withLabels } from './geometry/layout.ts';
+import type { Rect, Segment } from './geometry/primitives.ts';
+import { faultLabelsOf } from './links/faultTexts.ts';
+import type { LinkFacts } from './links/linkView.ts';
+import { type PlacedFaultLabel, placeFaultLabels } from './links/placeFaultLabels.ts';
+import { moveButtonRects } from './walls/moveButtonRects.ts';
+import { placeSidesNote } from './walls/partitionLabels.ts';
+import { type PartitionFacts, type PlacedPartition, placePartition } from './walls/placePartition.ts';
+
+export type NetworkFacts = PartitionFacts & LinkFacts;
+
+/** The parts of a frame that the plan depends on. Messages and elections do not change them. */
+export function networkFactsOf({ cut, walls, islands, faults: { rules, latencies }, environment }: Frame): NetworkFacts {
+  const groups = islands.map(({ label, members, needed, hasQuorum }) => ({ label, members, needed, hasQuorum }));
+  return { cut, walls, islands: groups, faults: { rules, latencies }, environment };
+}
+
+export interface MemberRequest extends LayoutRequest {
+  /** See `withLabels`. */
+  readonly hasValues: boolean;
+  readonly down: readonly number[];
+  /** The room for a list of clients below the members, and on each side of them; px. */
+  readonly listHeight: number;
+  readonly listWidth: number;
+}
+
+export interface StageRequest {
+  readonly members: MemberRequest;
+  readonly network: NetworkFacts;
+  readonly messages: Messages;
+  readonly drawn: Drawn;
+  readonly showsMoveButtons: boolean;
+}
+
+export interface StagePlan {
+  readonly layout: StageLayout;
+  readonly listHeight: number;
+  readonly hasList: boolean;
+  readonly partition: PlacedPartition;
+  readonly faultLabels: readonly PlacedFaultLabel[];
+  readonly note: Rect | undefined;
+  /** The cards and the labels of messages avoid these walls, labels and buttons. */
+  readonly walls: readonly Segment[];
+  readonly labels: readonly Rect[];
+  readonly cutLinks: readonly Segment[];
+}
+
+/** @param layout replaces the members' final positions while they move */
+export function planStage(request: StageRequest, layout = placeMembers(request.members)): StagePlan {
+  const { network, messages, drawn, showsMoveButtons } = request;
+  const { listHeight, listWidth } = request.members;
+  const partition = placePartition(network, layout, messages.stage, drawn.quorum === true, listHeight > 0);
+  const { lines: walls, cutLinks } = partition;
+  const labels = [...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
+  const note = showsMoveButtons ? placeSidesNote(layout, walls, labels, messages.stage) : undefined;
+  if (note !== undefined) labels.push(note);
+  const faultLabels = placeFaultLabels(faultLabelsOf(network, placedOrdinals(layout), messages, drawn), layout, walls, labels);
+  labels.push(...faultLabels);
+  return { layout, listHeight, hasList: listHeight + listWidth > 0, partition, faultLabels, note, walls, labels, cutLinks };
+}
+
+/** Memoized, so that the members and the canvas are not drawn again when only a wall or a label changes. */
+const placeMembers = memoize(({ listHeight, listWidth, hasValues, down, ...request }: MemberRequest): StageLayout => {
+  const box = { width: request.box.width, height: request.box.height - listHeight };
+  const besideList = { box: { ...box, width: box.width - 2 * listWidth }, hasRevisions: false, hasClientList: true };
+  const ring = chooseLayout(listHeight + listWidth > 0 ? { ...request, ...besideList } : request);
+  const members = ring.members.map((member) => ({ ...member, x: member.x + listWidth }));
+  return withLabels({ ...ring, box, members }, hasValues, down);
+});

@@ -1,0 +1,88 @@
+/** Collects the inputs of `planStage` from the page, and decides whether the clients are listed. */
+import { useCallback, useMemo } from 'react';
+import { deepEqual } from '../../../base/index.ts';
+import { presentOrdinals } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useHasShownKey } from '../../core/followedKey.ts';
+import { useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import { partitionsOf, seatingOf } from '../../core/run/seats.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import { isSimplified } from '../../core/views/drawnParts.ts';
+import { fitsAll, hasRoomAt, outlineOf } from './clients/clientCards.ts';
+import { briefListHeight, listHeight, sideWidth } from './clients/listCards.ts';
+import { namedClientsAtStops } from './clients/namedClients.ts';
+import { useClientViews } from './clients/useClientViews.ts';
+import { useListFont, useWantsList } from './clients/useListedClients.ts';
+import type { StageLayout } from './geometry/layout.ts';
+import type { Box } from './geometry/primitives.ts';
+import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
+import { type MemberRequest, networkFactsOf, planStage, type StagePlan } from './planStage.ts';
+
+/** With less, the members would overlap; px. */
+const MIN_HEIGHT_ABOVE_LIST = 90;
+
+export interface StageOptions {
+  /** The Raft log is not on screen, so members show their latest entries where there is room. */
+  readonly hasMiniLogs: boolean;
+  /** The Store is beside it, so members show their revision instead of their term. */
+  readonly hasRevisions: boolean;
+  /** Its box changes from stop to stop, so members move to their new positions gradually. */
+  readonly animatesResize: boolean;
+}
+
+export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: boolean): StagePlan {
+  const network = useFrame(networkFactsOf, deepEqual);
+  const messages = useMessages();
+  const drawn = useDrawn();
+  const planOf = useCallback(
+    (members: MemberRequest, layout?: StageLayout) => planStage({ members, network, messages, drawn, showsMoveButtons }, layout),
+    [network, messages, drawn, showsMoveButtons],
+  );
+  const preferred = useMemberRequest(box, options);
+  const preferredPlan = useMemo(() => planOf(preferred), [planOf, preferred]);
+  const overflow = useOverflowHeight(preferredPlan);
+  const request = useMemo(() => withListBelow(preferred, overflow), [preferred, overflow]);
+  const plan = useMemo(() => (request === preferred ? undefined : planOf(request)), [planOf, request, preferred]) ?? preferredPlan;
+  const layout = useLayoutTransition(plan.layout, options.animatesResize);
+  return useMemo(() => (layout === plan.layout ? plan : planOf(request, layout)), [planOf, request, plan, layout]);
+}
+
+function withListBelow(request: MemberRequest, listHeight: number): MemberRequest {
+  return listHeight === 0 || request.box.height - listHeight < MIN_HEIGHT_ABOVE_LIST ? request : { ...request, listHeight };
+}
+
+function useMemberRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions): MemberRequest {
+  const { tokens } = useApp();
+  const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
+  const { seats: ordinals, side } = useFrame(
+    (frame) => seatingOf(presentOrdinals(frame), partitionsBeforeMoves ?? partitionsOf(frame)),
+    deepEqual,
+  );
+  const drawn = useDrawn();
+  const run = useRun();
+  // Larger members would leave the links too short for their labels. All stops of a run have one size.
+  const hasLatencies = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.includes('latencies')));
+  const isEnlarged = isSimplified(drawn) && !drawn.latencies && !hasLatencies;
+  const hasValues = useHasShownKey() && drawn.values === true;
+  const down = useFrame(({ members }) => members.flatMap(({ ordinal, health }) => (health === 'up' ? [] : ordinal)), deepEqual);
+  const base = tokens.px('--member-radius') || 56;
+  const font = useListFont();
+  const wantsList = useWantsList(hasRevisions);
+  const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
+  return useMemo(() => {
+    const hasRoomForClients = (layout: StageLayout) => namedClientsAtStops(run).every((members) => hasRoomAt(members, layout));
+    const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
+    const listWidth = wantsList && box.width > 1.5 * box.height ? sideWidth(box, font) : 0;
+    const ring = { ordinals, side, box, base, charWidth: font.charWidth, hasMiniLogs, hasRevisions, mayEnlarge };
+    const request = { ...ring, hasValues, down, listWidth, listHeight: 0 };
+    return wantsList && listWidth === 0 ? withListBelow(request, listHeight(box.height, clients, font)) : request;
+  }, [ordinals, side, box, base, font, hasMiniLogs, hasRevisions, hasValues, down, isEnlarged, run, wantsList, clients]);
+}
+
+/** The height of a list for the cards that must be shown, or 0 if they have room in this plan. */
+function useOverflowHeight(plan: StagePlan): number {
+  const outlines = useClientViews((views) => views.filter(({ isFinished }) => !isFinished).map(outlineOf));
+  const font = useListFont();
+  const hasRoom = useMemo(() => plan.hasList || fitsAll(outlines, plan), [outlines, plan]);
+  return hasRoom ? 0 : briefListHeight(plan.layout.box.height, outlines, font);
+}
