@@ -10,8 +10,17 @@ import { expect, type Page } from '@playwright/test';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
-import { serveLesson } from './lessonFixtures.ts';
-import { chooseMenuItem, divider, learnButton, leaveLessonButton, openFromCatalog, openMyRuns, openView } from './navigation.ts';
+import { serveLesson, walkTo } from './lessonFixtures.ts';
+import {
+  chooseMenuItem,
+  divider,
+  learnButton,
+  leaveLessonButton,
+  openFromCatalog,
+  openMyRuns,
+  openView,
+  viewContent,
+} from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -157,6 +166,44 @@ test('b20cb4c2: two consoles return side by side, and the dividers stay where th
   await page.setViewportSize({ width: 2200, height: 900 });
   await openView(page, 'invariants');
   await expect(divider(page, 'panels')).toHaveAttribute('aria-valuenow', '690');
+});
+
+test.describe('e080805f', () => {
+  test.beforeEach(({ page }) => serveLesson(page, jsonOf('e080805f/compiled-L01.json')));
+  testStoredRuns('e080805f', {
+    async lesson(page) {
+      await expect(page.locator('[data-score]')).toContainText('2 of 3');
+      await expect(page.getByRole('button', { name: /^Review question/ })).toHaveText(['2']);
+      await leaveLessonButton(page).click();
+    },
+    async review(page) {
+      await expect(page.locator('[data-lesson="L01"][data-where="step"]')).toHaveAttribute('data-step', '11');
+      await page.locator('[data-answer="A"]').click();
+      await page.evaluate(walkTo, { id: 'L01', at: 12 });
+      await page.getByRole('button', { name: 'Back to your result' }).click();
+      await expect(page.locator('[data-score]')).toContainText('3 of 3');
+      await leaveLessonButton(page).click();
+    },
+  });
+});
+
+test('e080805f: three groups return from storage and from a link, and the sequence diagram stays open', async ({ page }) => {
+  async function expectGroups(): Promise<void> {
+    await ready(page);
+    await expect.poll(() => inPage(page, (run) => run.traceHash())).toBe('36bf57bec7491683');
+    await expect
+      .poll(() => page.locator('li[data-island]').evaluateAll((groups) => groups.map((group) => group.dataset.members)))
+      .toEqual(['1 2', '3 4', '5']);
+  }
+
+  await openWithStorage(page, 'e080805f/storage-with-groups.json', true);
+  await expectGroups();
+  await expect(viewContent(page, 'sequence')).toBeVisible();
+  await expect(divider(page, 'column')).toHaveAttribute('aria-valuenow', '780');
+
+  await resetTab(page);
+  await page.goto(`./${jsonOf('e080805f/links.json').groups}`);
+  await expectGroups();
 });
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {

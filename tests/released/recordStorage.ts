@@ -10,11 +10,12 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, inPage, openUnseeded, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
+import { advanceBy, boxOf, inPage, openUnseeded, pause, runLine, SECOND, stageMember } from '../e2e/helpers.ts';
 import { walkTo } from '../e2e/lessonFixtures.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = 'b20cb4c2';
+const RELEASE = 'e080805f';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -44,7 +45,7 @@ async function recordBranches(page: Page): Promise<void> {
   const otherBranch = await identify(page);
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   await ui.actionButton(page, 'stopLeader').click();
-  await ui.undoButton(page).waitFor();
+  await page.locator('[data-row="action"]', { hasText: /crash/i }).waitFor(); // the new branch has started
   await pause(page);
   await advanceBy(page, 3 * SECOND);
   await runLine(page, 'get mine');
@@ -60,42 +61,64 @@ async function recordBranches(page: Page): Promise<void> {
   await saveStorage(page, 'storage.json');
 }
 
-/** Lesson L01 stops at its first question, which was answered with B. */
+/** Lesson L01 ends with a wrong answer to the second of its three questions, which is then opened for review. */
 async function recordLesson(page: Page): Promise<void> {
   copyFileSync(join(checkout, 'src/lessons/compiled/lessons/L01.json'), `${files}compiled-L01.json`);
   await ui.openFromCatalog(page, 'L01');
-  const answer = page.locator('[data-answer="B"]');
-  let step = -1;
-  while (!(await answer.isVisible())) await page.evaluate(walkTo, { id: 'L01', at: ++step });
-  await answer.click();
-  await page.evaluate(walkTo, { id: 'L01', at: step + 1 });
-  await click(page, 'Back');
-  await answer.waitFor();
+  const letters = ['B', 'B', 'C'];
+  for (let step = 0; !(await page.locator('[data-score]').isVisible()); step++) {
+    if ((await page.locator('[data-answer]').count()) > 0) await page.locator(`[data-answer="${letters.shift()}"]`).click();
+    await page.evaluate(walkTo, { id: 'L01', at: step });
+  }
   await saveStorage(page, 'storage-in-lesson.json');
-  await ui.leaveLessonButton(page).click();
+  await click(page, 'Review question 2');
+  await saveStorage(page, 'storage-in-review.json');
 }
 
-/** All three dividers are dragged, and two consoles stand side by side. */
-async function recordLayout(page: Page): Promise<void> {
-  await ui.openView(page, 'invariants');
-  await ui.dragDivider(page, 'panels', 30, 0);
-  await ui.closeView(page, 'invariants');
-  await ui.dragDivider(page, 'column', 60, 0);
-  await ui.openConsole(page);
-  await ui.splitConsole(page);
-  await runLine(page, 'put theirs 456');
-  await ui.dragDivider(page, 'console', 0, -50);
-  await saveStorage(page, 'storage-with-layout.json');
+/** n5 is dragged away, and a loop cuts off n1 and n2. The sequence diagram is left open, in a resized column. */
+async function recordGroups(page: Page): Promise<void> {
+  const placeOf = async (member: number) =>
+    centreOf(await boxOf(stageMember(page, member).getByText(`n${member}`, { exact: true })));
+  async function drag(points: readonly Point[]): Promise<void> {
+    for (const [i, { x, y }] of points.entries()) {
+      await page.mouse.move(x, y, { steps: 3 });
+      if (i === 0) await page.mouse.down();
+    }
+    await page.mouse.up();
+    await pause(page);
+    await advanceBy(page, 2 * SECOND);
+  }
+
+  await runLine(page, 'put mine 123');
+  const left = await placeOf(5);
+  await drag([left, { ...left, x: left.x - 90 }]);
+  const top = await placeOf(1);
+  const right = await placeOf(2);
+  const loop = { x: top.x - 75, y: top.y - 55, width: right.x - top.x + 140, height: right.y - top.y + 120 };
+  await drag([...corners(loop), { x: loop.x, y: top.y }]);
+  await page.locator('li[data-island]').nth(2).waitFor({ state: 'attached' });
+  await ui.openShare(page);
+  writeJson('links.json', { groups: await saveAndClose(page, 'groups.etcdscope.json') });
+
+  await ui.openView(page, 'sequence');
+  await ui.dragDivider(page, 'column', -60, 0);
+  await saveStorage(page, 'storage-with-groups.json');
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
 const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
-try {
+
+async function firstVisit(): Promise<Page> {
   const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
   await openUnseeded(page);
+  return page;
+}
+
+try {
+  const page = await firstVisit();
   await recordBranches(page);
   await recordLesson(page);
-  await recordLayout(page);
+  await recordGroups(await firstVisit());
 } finally {
   await browser.close();
   await server.close();
