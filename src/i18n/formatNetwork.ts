@@ -12,7 +12,7 @@ type Links = NetworkShape['otherCuts'];
 const MAX_STATED_LENGTH = 36;
 
 const nameOf = (member: number): string => `n${member}`;
-const nameLinks = (links: Links): string => groupLinks(links, nameOf).join('; ');
+export const nameLinks = (links: Links): string => groupLinks(links, nameOf).join('; ');
 const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
 
 /** `statement` is one sentence. `details` names the groups and the remaining cuts, and may be empty. */

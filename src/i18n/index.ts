@@ -17,7 +17,7 @@ export * from './formatFigure.ts';
 export * from './formatGrades.ts';
 export { formatChangeRow, formatHeadline, formatNow } from './formatHeadline.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
-export { formatNetwork, formatNetworkEffect } from './formatNetwork.ts';
+export { formatNetwork, formatNetworkEffect, nameLinks } from './formatNetwork.ts';
 export { explainPick } from './formatPick.ts';
 export { formatResult, nameClients, type ResultTexts, resultNames } from './formatResult.ts';
 export { explainUse, ruleName, withNeutralRules } from './formatRule.ts';

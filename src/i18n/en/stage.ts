@@ -180,6 +180,7 @@ export const stage = {
     full: 'The limit is nine members',
     gone: 'No longer applies',
   },
+  clientCount: (count: number) => plural(count, 'client'),
   moreClients: (count: number) => plural(count, 'more client'),
   clientIsolated: 'cut off',
   knownKeys: {

@@ -161,6 +161,7 @@ export const stage: typeof english = {
     full: '最多支持 9 个节点',
     gone: '已不再适用',
   },
+  clientCount: (count) => `${count} 个客户端`,
   moreClients: (count) => `另有 ${count} 个客户端`,
   clientIsolated: '已断网',
   knownKeys: {

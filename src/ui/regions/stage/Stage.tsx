@@ -27,6 +27,7 @@ import { hintOnLink } from './geometry/hintPositions.ts';
 import { placedOrdinals, type StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useBox } from './geometry/useBox.ts';
+import { FaultLabels } from './links/FaultLabels.tsx';
 import { LinkLayer } from './links/LinkLayer.tsx';
 import { MemberBadges } from './members/Badges.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
@@ -89,15 +90,16 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
   const showsLabels = useSettings((settings) => settings.showsMessageLabels) && hasLabels;
   const drawn = useDrawn();
   const moves = useSideMoves();
-  const showsMoves = useStageTool((tool) => tool.showsMoveButtons) && moves !== undefined;
+  const showsMoves = moves?.showsAll === true;
   const plan = useStagePlan(box, options, showsMoves);
-  const { layout, partition, note } = plan;
+  const { layout, partition } = plan;
   const { width, height } = layout.box;
   const menus = useMenus(layout);
   const isChoosing = useStageTool((state) => state.partitionsBeforeMoves !== undefined);
   const drag = useStageDrag(plan);
   const tip = useFlightTooltip(plan, menus.setMessage);
   const pressTarget = useActionTarget();
+  const [topLayer, setTopLayer] = useState<Element | null>(null);
   const { preview } = drag;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
   const highlighted = menus.message?.flight.id ?? tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
@@ -135,24 +137,28 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       }}
     >
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
-      <ClientCardsProvider plan={plan}>
+      <ClientCardsProvider plan={plan} hasNote={showsMoves}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partition.islands} />
           <ClientLines />
           <WallGrip walls={partition.walls} />
-          <LinkLayer className={styles.links} plan={plan} menus={menus} draft={preview?.gesture.links}>
-            {preview !== undefined && <DraftWalls {...preview} />}
-            {partition.oneWay && <OneWayArc {...partition.oneWay} fontSize={layout.fontSize} />}
-            <Walls walls={partition.walls} onRemove={actions.removeWall} />
-            <MemberLayer className={styles.members} plan={plan} menus={menus} hasRevisions={options.hasRevisions} />
-            <g className={styles.members}>
-              <ClientCards />
-            </g>
-          </LinkLayer>
+          <LinkLayer className={styles.links} plan={plan} menus={menus} draft={preview?.gesture.links} topLayer={topLayer} />
+          {preview !== undefined && <DraftWalls {...preview} />}
+          {partition.oneWay && <OneWayArc {...partition.oneWay} fontSize={layout.fontSize} />}
+          <Walls walls={partition.walls} onRemove={actions.removeWall} />
         </svg>
         <StageCanvas className={styles.canvas} plan={plan} highlighted={highlighted} labels={tip.labels}>
           {(onLabels) => showsLabels && <FlightLabels plan={plan} onChange={onLabels} />}
         </StageCanvas>
+        <svg className={styles.foreground} width={width} height={height} role="presentation">
+          <FaultLabels plan={plan} />
+          <MemberLayer className={styles.members} plan={plan} menus={menus} hasRevisions={options.hasRevisions} />
+          <g className={styles.members}>
+            <ClientCards />
+          </g>
+          <g ref={setTopLayer} />
+        </svg>
+        {showsMoves && <SidesNote fontSize={layout.fontSize} />}
       </ClientCardsProvider>
       {plan.hasList && <ClientList plan={plan} />}
       <svg className={styles.badges} width={width} height={height} aria-hidden="true">
@@ -167,7 +173,6 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         {preview?.member !== undefined && <DraggedMember {...preview.member} radius={layout.radius} />}
       </svg>
       {drawn.quorum && <IslandLabels islands={partition.islands} layout={layout} />}
-      {note !== undefined && <SidesNote rect={note} fontSize={layout.fontSize} />}
       <ActionTarget layout={layout} />
       {showsTooltip && menus.message === undefined && preview === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} plan={plan} />}</WithFrame>

@@ -5,14 +5,14 @@
 import type { Messages } from '../../../i18n/index.ts';
 import { type Frame, memoize } from '../../../view/index.ts';
 import type { Drawn } from '../../core/views/drawnParts.ts';
+import type { CardScene } from './clients/cardPlace.ts';
 import { chooseLayout, type LayoutRequest } from './geometry/chooseLayout.ts';
+import { maximizeButtonRect } from './geometry/labelPlacer.ts';
 import { placedOrdinals, type StageLayout, withLabels } from './geometry/layout.ts';
-import type { Rect, Segment } from './geometry/primitives.ts';
 import { faultLabelsOf } from './links/faultTexts.ts';
 import type { LinkFacts } from './links/linkView.ts';
 import { type PlacedFaultLabel, placeFaultLabels } from './links/placeFaultLabels.ts';
 import { moveButtonRects } from './walls/moveButtonRects.ts';
-import { placeSidesNote } from './walls/partitionLabels.ts';
 import { type PartitionFacts, type PlacedPartition, placePartition } from './walls/placePartition.ts';
 
 export type NetworkFacts = PartitionFacts & LinkFacts;
@@ -38,33 +38,39 @@ export interface StageRequest {
   readonly messages: Messages;
   readonly drawn: Drawn;
   readonly showsMoveButtons: boolean;
+  readonly isPhone: boolean;
+  readonly mayMergeCards: boolean;
 }
 
-export interface StagePlan {
-  readonly layout: StageLayout;
+/** The cards and the labels of messages avoid its `walls` and `labels`. */
+export interface StagePlan extends CardScene {
   readonly listHeight: number;
   readonly hasList: boolean;
   readonly partition: PlacedPartition;
   readonly faultLabels: readonly PlacedFaultLabel[];
-  readonly note: Rect | undefined;
-  /** The cards and the labels of messages avoid these walls, labels and buttons. */
-  readonly walls: readonly Segment[];
-  readonly labels: readonly Rect[];
-  readonly cutLinks: readonly Segment[];
 }
 
 /** @param layout replaces the members' final positions while they move */
 export function planStage(request: StageRequest, layout = placeMembers(request.members)): StagePlan {
-  const { network, messages, drawn, showsMoveButtons } = request;
+  const { network, messages, drawn, showsMoveButtons, mayMergeCards } = request;
   const { listHeight, listWidth } = request.members;
   const partition = placePartition(network, layout, messages.stage, drawn.quorum === true, listHeight > 0);
   const { lines: walls, cutLinks } = partition;
   const labels = [...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
-  const note = showsMoveButtons ? placeSidesNote(layout, walls, labels, messages.stage) : undefined;
-  if (note !== undefined) labels.push(note);
+  if (!request.isPhone) labels.push(maximizeButtonRect(layout));
   const faultLabels = placeFaultLabels(faultLabelsOf(network, placedOrdinals(layout), messages, drawn), layout, walls, labels);
   labels.push(...faultLabels);
-  return { layout, listHeight, hasList: listHeight + listWidth > 0, partition, faultLabels, note, walls, labels, cutLinks };
+  return {
+    layout,
+    listHeight,
+    hasList: listHeight + listWidth > 0,
+    partition,
+    faultLabels,
+    walls,
+    labels,
+    cutLinks,
+    mayMergeCards,
+  };
 }
 
 /** Memoized, so that the members and the canvas are not drawn again when only a wall or a label changes. */

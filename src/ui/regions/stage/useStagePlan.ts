@@ -4,7 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { presentOrdinals } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useHasShownKey } from '../../core/followedKey.ts';
-import { useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { partitionsOf, seatingOf } from '../../core/run/seats.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
@@ -20,6 +20,8 @@ import { type MemberRequest, networkFactsOf, planStage, type StagePlan } from '.
 
 /** With less, the members would overlap; px. */
 const MIN_HEIGHT_ABOVE_LIST = 90;
+/** A smaller stage, such as that of an embed, may lack the room even for merged cards; px². */
+const MIN_AREA_WITHOUT_LIST = 500 * 300;
 
 export interface StageOptions {
   /** The Raft log is not on screen, so members show their latest entries where there is room. */
@@ -34,9 +36,14 @@ export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: 
   const network = useFrame(networkFactsOf, deepEqual);
   const messages = useMessages();
   const drawn = useDrawn();
+  // A stop's text may speak of any named client, so each keeps its card.
+  const namesClients = useRunState(({ annotations }) => Boolean(annotations.clients?.length));
+  const isPhone = useArrangement((shown) => shown.isPhone);
+  const mayMergeCards = !namesClients && !isPhone && box.width * box.height >= MIN_AREA_WITHOUT_LIST;
   const planOf = useCallback(
-    (members: MemberRequest, layout?: StageLayout) => planStage({ members, network, messages, drawn, showsMoveButtons }, layout),
-    [network, messages, drawn, showsMoveButtons],
+    (members: MemberRequest, layout?: StageLayout) =>
+      planStage({ members, network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards }, layout),
+    [network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards],
   );
   const preferred = useMemberRequest(box, options);
   const preferredPlan = useMemo(() => planOf(preferred), [planOf, preferred]);
@@ -81,8 +88,9 @@ function useMemberRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions)
 
 /** The height of a list for the cards that must be shown, or 0 if they have room in this plan. */
 function useOverflowHeight(plan: StagePlan): number {
-  const outlines = useClientViews((views) => views.filter(({ isFinished }) => !isFinished).map(outlineOf));
+  const mayOverflow = !plan.hasList && !plan.mayMergeCards;
+  const outlines = useClientViews((views) => views.filter(({ isFinished }) => mayOverflow && !isFinished).map(outlineOf));
   const font = useListFont();
-  const hasRoom = useMemo(() => plan.hasList || fitsAll(outlines, plan), [outlines, plan]);
+  const hasRoom = useMemo(() => fitsAll(outlines, plan), [outlines, plan]);
   return hasRoom ? 0 : briefListHeight(plan.layout.box.height, outlines, font);
 }

@@ -29,6 +29,8 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
+import { upTo } from './partitions.ts';
+import { planAround } from './plans.ts';
 import { drawPartition } from './randomPartition.ts';
 
 const CLIENT = { member: 1, ordinal: 1, name: 'client 1', id: 1, state: 'open' } as const;
@@ -51,7 +53,7 @@ test.each([
       { ...WATCH, member: ordinal },
       { ...WATCH, ordinal: 2, member: (ordinal % 5) + 1 },
     ];
-    const cards = placeClientCards(views, { layout, ...NO_OBSTACLES });
+    const cards = placeClientCards(views, { layout, ...NO_OBSTACLES }, messages);
     expect(cards.map(textOf)).toEqual(Array(2).fill('client 1watch /app/ --prefix2 events behind'));
     for (const card of cards) {
       const [nearest] = layout.members.toSorted((a, b) => distanceTo(card, a) - distanceTo(card, b));
@@ -66,7 +68,7 @@ test('on a projector, a watch’s card moves aside so that its neighbour keeps t
     { ...WATCH, request: 'watch color', result: 'PUT red' },
     { ...WATCH, member: 2, ordinal: 2, name: 'client 2', request: 'put color red', result: 'OK · rev 7' },
   ];
-  const cards = placeClientCards(views, { layout, ...NO_OBSTACLES });
+  const cards = placeClientCards(views, { layout, ...NO_OBSTACLES }, messages);
   expect(cards.map(({ rows }) => rows[0]?.name)).toEqual(['client 1', 'client 2']);
 });
 
@@ -75,7 +77,7 @@ test('a finished request’s card covers no cut link, and an open one stays', ()
   const cutLinks = memberPairs(5).map(([a, b]) => linkSegment(layout, a, b));
   const cardsOf = (view: ClientView) =>
     layout.members.flatMap(({ ordinal }) =>
-      placeClientCards([{ ...view, member: ordinal }], { layout, ...NO_OBSTACLES, cutLinks }),
+      placeClientCards([{ ...view, member: ordinal }], { layout, ...NO_OBSTACLES, cutLinks }, messages),
     );
   expect(cardsOf(DONE).filter((card) => cutLinks.some((link) => rectCrossesSegment(card, link)))).toEqual([]);
   expect(cardsOf(WATCH)).toHaveLength(5);
@@ -114,7 +116,7 @@ function problemsOf(cards: readonly ClientCard[], layout: StageLayout, walls: re
   });
 }
 
-/** As `useLayout` does: beside the members if the cards fit there, and else in the list. */
+/** As `useStagePlan` does: beside the members if the cards fit there, and else in the list. */
 function drawStage(prng: Prng) {
   const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
   const width = between(prng, minWidth, maxWidth);
@@ -136,7 +138,7 @@ function drawStage(prng: Prng) {
   const name = `${views.length} clients of ${count} members in ${width}×${height}`;
   const beside = sceneIn({ width, height }, false);
   if (fitsAll(views.map(outlineOf), beside)) {
-    const cards = placeClientCards(views, beside);
+    const cards = placeClientCards(views, beside, messages);
     const isComplete = cards.filter(({ line }) => line !== undefined).length === views.length;
     const problems = [
       ...problemsOf(cards, beside.layout, beside.walls, height),
@@ -163,4 +165,42 @@ test('on random stages, no card or line crosses a member, a value or a wall', { 
   const listed = stages.filter(({ isListed }) => isListed).length;
   expect(listed / stages.length).toBeGreaterThan(0.02);
   expect(listed / stages.length).toBeLessThan(0.4);
+});
+
+test('on a laptop or a projector, up to eight clients need no list, and each is shown or counted', { tags: 'long' }, () => {
+  for (const seed of seedsOf(60)) {
+    const prng = createPrng(seed, 'merged cards');
+    const [width, height, base] = pick(prng, [
+      [683, 460, 56],
+      [640, 360, 56],
+      [678, 500, 70],
+    ] as const);
+    const count = pick(prng, [3, 5, 5, 7]);
+    const frame = drawPartition(prng, count);
+    const ring = chooseLayout({
+      ordinals: upTo(count),
+      side: frame.islands[0]?.members ?? [],
+      box: { width, height },
+      base,
+      charWidth: 1,
+    });
+    const plan = { ...planAround(withLabels(ring, true), frame), mayMergeCards: true };
+    const views = upTo(between(prng, 2, 8)).map((ordinal) => ({
+      ...pick(prng, [WATCH, WATCH, LOCK]),
+      ordinal,
+      member: between(prng, 1, 3),
+    }));
+    const cards = placeClientCards(views, plan, messages);
+    const shown = cards.reduce((sum, { view }) => sum + (view.count ?? 1) + Number.parseInt(view.others?.text ?? '0', 10), 0);
+    expect(shown, `seed ${seed}`).toBe(views.length);
+    expect(problemsOf(cards, plan.layout, plan.walls, height), `seed ${seed}`).toEqual([]);
+  }
+});
+
+test.each([170, 200, 230, 300])('two cards at the top member keep their sides on a phone’s stage of %i px', (height) => {
+  const layout = withLabels(layoutStage(3, { width: 390, height }, 42), false);
+  for (const result of ['OK', 'waits for a majority']) {
+    const views = ['OK', result].map((text, i) => ({ ...CLIENT, ordinal: i + 1, request: 'put pet cat', result: text }));
+    expect(placeClientCards(views, { layout, ...NO_OBSTACLES }, messages).map(({ x }) => x > 195)).toEqual([true, false]);
+  }
 });

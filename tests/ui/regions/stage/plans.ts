@@ -7,9 +7,12 @@ import type { Frame } from '../../../../src/view/index.ts';
 import { quietFrame } from '../../../view/buildFrame.ts';
 
 /** The plan of a frame around members that are placed already. */
-export function planAround(layout: StageLayout, frame: Partial<Frame> = {}, showsMoveButtons = false) {
+export function planAround(layout: StageLayout, frame: Partial<Frame> = {}) {
   const ring = { ordinals: placedOrdinals(layout), side: [], box: layout.box, base: 56, charWidth: 1 };
   const members = { ...ring, hasValues: true, down: [], listHeight: 0, listWidth: 0 };
   const network = networkFactsOf({ ...quietFrame(layout.members.length, 1), ...frame });
-  return planStage({ members, network, messages: ENGLISH, drawn: DEFAULT_DRAWN, showsMoveButtons }, layout);
+  return planStage(
+    { members, network, messages: ENGLISH, drawn: DEFAULT_DRAWN, showsMoveButtons: false, isPhone: false, mayMergeCards: false },
+    layout,
+  );
 }

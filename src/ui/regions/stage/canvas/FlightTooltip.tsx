@@ -60,11 +60,10 @@ export function useFlightTooltip(
     const among = (isIncluded: (flight: Flight) => boolean, radius = hitRadius) =>
       hitTestFlights({ flights: drawnFlights(flights, drawn).filter(isIncluded), barriers, time }, layout, point, radius, lag);
     const isOn = (selector: string) => event.target instanceof Element && event.target.closest(selector) !== null;
-    const isOnLabel = isOn(LABELS_SELECTOR);
     const isOnScissors = isOn('[data-offer]') || isNearScissors(point);
-    if (isOnLabel ? playing && !isOnScissors : isOn(CONTROLS_SELECTOR)) return undefined;
+    if (isOn(CONTROLS_SELECTOR)) return undefined;
     // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
-    const hasHeartbeats = playing ? isInspecting && !isOnScissors : !isOnLabel;
+    const hasHeartbeats = playing ? isInspecting && !isOnScissors : !isOn('[data-offer]');
     const isClickable = ({ kind }: Flight) => hasHeartbeats || !kind.startsWith('heartbeat');
     const isSlow = (each: Flight) =>
       isClickable(each) && (!playing || each.arrivesAt - each.sentAt >= factor * 1000 * SLOW_FLIGHT_MS);
@@ -129,8 +128,6 @@ const INSPECTING_LAG_MS = 500;
 const SCISSORS_RADIUS = 16;
 /** These take priority over messages. */
 const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], button';
-/** A message is drawn over these, and takes their click while it stands still. */
-const LABELS_SELECTOR = '[data-offer], [data-member-role], [data-member-value]';
 
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;

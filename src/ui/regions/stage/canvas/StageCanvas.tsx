@@ -1,5 +1,5 @@
 /**
- * The canvas over the stage, for in-flight messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
+ * The canvas behind the members, for messages and timer rings. Sends updates to the painter; `StageA11y` is its text version.
  */
 import { type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';

@@ -4,9 +4,9 @@
 
 import { type Flight, isCut } from '../../../../view/index.ts';
 import type { Barrier } from '../geometry/divideStage.ts';
-import { type FlightPosition, flightPosition } from '../geometry/flightPosition.ts';
+import { type FlightPosition, flightPosition, queueOf } from '../geometry/flightPosition.ts';
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
-import { along, type Point } from '../geometry/primitives.ts';
+import { along, type Point, type Rect } from '../geometry/primitives.ts';
 import type { CanvasState, StageColours } from './canvasState.ts';
 import type { Pen } from './glyphShapes.ts';
 import {
@@ -81,7 +81,8 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
   }
   for (const { flight, at, count } of queues.values()) {
     paintFlight(pen, scene, flight, at);
-    if (count > 1) paintCount(pen, scene, at, layout.glyph, count);
+    const [, place] = queueOf(flight, layout) ?? [];
+    if (count > 1 && place !== undefined) paintCount(pen, scene, place, count);
   }
   if (placed.length > MAX_GLYPHS) {
     for (const { flight, at } of placed) paintDot(pen, scene, flight, at, 5);
@@ -189,10 +190,10 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, heading, count }:
   pen.restore();
 }
 
-function paintCount(pen: StagePen, scene: StageScene, at: Point, size: number, count: number): void {
+function paintCount(pen: StagePen, scene: StageScene, { x, y, width, height }: Rect, count: number): void {
   pen.fillStyle = scene.palette.foreground;
-  pen.font = `600 ${12 * scene.layout.scale}px ${scene.palette.mono}`;
-  pen.textAlign = 'left';
+  pen.font = `600 ${height}px ${scene.palette.mono}`;
+  pen.textAlign = 'center';
   pen.textBaseline = 'middle';
-  pen.fillText(`×${count}`, at.x + size * 0.6, at.y);
+  pen.fillText(`×${count}`, x + width / 2, y + height / 2, width);
 }

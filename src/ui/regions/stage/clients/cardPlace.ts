@@ -1,6 +1,6 @@
 /** Finds the place of one card: beside its member, on that member's side of every wall, with a short line that crosses nothing. */
 import { clamp } from '../../../../base/index.ts';
-import { EDGE, isClear, isObstructed, maximizeButtonRect, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
+import { EDGE, isClear, isObstructed, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
 import { linkSegments, type MemberPosition, type StageLayout } from '../geometry/layout.ts';
 import { labelDepth, labelRects, reachOf, roleRect } from '../geometry/memberBounds.ts';
 import {
@@ -23,6 +23,7 @@ import {
   type Segment,
   segmentsOf,
 } from '../geometry/primitives.ts';
+import type { ClientView } from './clientViews.ts';
 
 export interface CardScene {
   readonly layout: StageLayout;
@@ -30,55 +31,67 @@ export interface CardScene {
   /** Those of walls, islands and faults. */
   readonly labels: readonly Rect[];
   readonly cutLinks?: readonly Segment[];
+  /** Cards that have no room merge or stand apart from their members, so that the members need not shrink for a list. */
+  readonly mayMergeCards?: boolean;
 }
 
-export interface CardOwner {
-  /** 0 = none. */
-  readonly member: number;
-  /** Its card is dropped rather than cover a cut link. */
-  readonly isOptional?: boolean | undefined;
-}
+/** A finished request's card is dropped rather than cover a cut link. `rank` counts the earlier clients of its member. */
+type CardOwner = Pick<ClientView, 'member' | 'isFinished'> & { readonly rank?: number };
 
 export interface CardPlace extends Rect {
   /** From its member. */
   readonly line?: readonly Point[] | undefined;
+  readonly flaw: number;
 }
 
 /** From a member to its card, em. */
-const DISTANCES = [2.5, 1.8, 3.5, 4.6, 6, 8];
+const DISTANCES = [2.5, 1.8, 3.5, 5, 8];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
-/** The card may stand only outside the ring. */
-export const OUTSIDE = 0;
-/** The card may also stand on the ring's links. */
-export const INSIDE = 1;
-/** The card may also stand nearer to another member, or over most of a link. */
-export const ASTRAY = 2;
+export const FLAWS = {
+  none: 0,
+  /** The card is not on its usual side of its member. */
+  otherSide: 0.25,
+  /** It stands on the ring's links. */
+  inside: 1,
+  /** It is nearer to another member, or covers most of a link. */
+  astray: 2,
+  /** It has no line, and names its member instead. */
+  detached: 5,
+} as const;
 
-/** Undefined if there is none. @param cards those that are placed already */
-export function bestPlace(
-  size: Box,
-  { member, isOptional }: CardOwner,
-  freedom: number,
-  scene: CardScene,
-  cards: readonly CardPlace[],
-): CardPlace | undefined {
+function obstaclesOf({ member, isFinished }: CardOwner, scene: CardScene, cards: readonly CardPlace[]) {
   const { layout, walls, cutLinks = [] } = scene;
-  const { members, fontSize, glyph, box } = layout;
-  const owner = members.find(({ ordinal }) => ordinal === member);
-  const links = linkSegments(layout);
-  const labels = [maximizeButtonRect(layout), ...scene.labels, ...cards];
+  const owner = layout.members.find(({ ordinal }) => ordinal === member);
+  const labels = [...scene.labels, ...cards];
   const lines = cards.flatMap(({ line = [] }) => segmentsOf(line));
   const covered = (rect: Rect, segments: readonly Segment[]) =>
-    segments.filter((each) => rectCrossesSegment(grow(rect, glyph * 0.3), each)).length;
-  const isFree = (rect: Rect) =>
+    segments.filter((each) => rectCrossesSegment(grow(rect, layout.glyph * 0.3), each)).length;
+  const isFree = (rect: Rect, side?: Point) =>
     isClear(layout, labels, rect) &&
-    !walls.some((wall) => isObstructed(rect, owner, wall, WALL_CLEARANCE * layout.scale)) &&
-    covered(rect, [...lines, ...(freedom > OUTSIDE ? (isOptional ? cutLinks : []) : links)]) === 0;
-  // A card without a member stands as near to the top left corner as it can.
-  if (owner === undefined) return gridOver(box, size, ({ x, y }) => x + y).find(isFree);
+    !walls.some((wall) => isObstructed(rect, side, wall, WALL_CLEARANCE * layout.scale)) &&
+    covered(rect, isFinished ? [...lines, ...cutLinks] : lines) === 0;
+  return { owner, labels, lines, links: linkSegments(layout), covered, isFree };
+}
+
+/** The free place nearest to the card's member, or without one to the top left corner. It avoids links if it can. */
+export function detachedPlace(size: Box, card: CardOwner, scene: CardScene, cards: readonly CardPlace[]): CardPlace | undefined {
+  const { owner, links, covered, isFree } = obstaclesOf(card, scene, cards);
+  const rects = gridOver(scene.layout.box, size, (rect) => (owner ? distanceTo(rect, owner) : rect.x + rect.y));
+  const outside = rects.find((rect) => isFree(rect, owner) && covered(rect, links) === 0);
+  const rect = outside ?? rects.find((each) => isFree(each));
+  const flaw = outside ? FLAWS.none : FLAWS.inside;
+  return rect && { ...rect, flaw: owner ? FLAWS.detached : flaw };
+}
+
+/** Undefined if there is none. @param cards those that are placed already */
+export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: readonly CardPlace[]): CardPlace | undefined {
+  const { layout, walls, cutLinks = [] } = scene;
+  const { members, fontSize, glyph, box } = layout;
+  const { owner, labels, lines, links, covered, isFree } = obstaclesOf(card, scene, cards);
+  if (owner === undefined) return detachedPlace(size, card, scene, cards);
   const middle = meanOf(members);
-  // Cards are wider than high, so the sides are preferred. A member in the middle has its first card on the right.
-  const side = Math.abs(owner.x - middle.x) < 2 ? 0.1 : Math.sign(owner.x - middle.x);
+  // Cards are wider than high, so the sides are preferred. A member in the middle has its cards on the right and left in turn.
+  const side = Math.abs(owner.x - middle.x) < 2 ? 0.1 * (-1) ** (card.rank ?? 0) : Math.sign(owner.x - middle.x);
   let best: CardPlace | undefined;
   let least = Number.POSITIVE_INFINITY;
   for (const ems of DISTANCES)
@@ -92,20 +105,26 @@ export function bestPlace(
         side * direction[0] +
         1.5 * Math.abs(direction[1]);
       const isInside = side * direction[0] < -0.3 || (members.length > 2 && inside(members, centreOf(rect)));
-      if (nearCost >= least || (isInside && freedom === OUTSIDE) || !isFree(rect)) continue;
+      if (nearCost >= least || !isFree(rect, owner)) continue;
       const line = lineTo(rect, owner, layout);
       if (line === undefined) continue;
       const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
       const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
       const isCrossed = lines.some((other) => crossing(line, other) !== undefined);
-      if (isCrossed || (isAstray && freedom < ASTRAY) || !isLineClear(line, owner, { layout, walls, labels })) continue;
+      if (isCrossed || !isLineClear(line, owner, { layout, walls, labels })) continue;
+      const flaw = Math.max(
+        Math.abs(side) < 1 && side * (centreOf(rect).x - owner.x) < 0 ? FLAWS.otherSide : FLAWS.none,
+        isInside || covered(rect, links) > 0 ? FLAWS.inside : FLAWS.none,
+        isAstray ? FLAWS.astray : FLAWS.none,
+      );
       const cost =
+        1_000 * flaw +
         nearCost +
         3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +
         covered(rect, links) +
         8 * covered(rect, cutLinks);
       if (cost < least) {
-        best = { ...rect, line: [line.from, line.to] };
+        best = { ...rect, line: [line.from, line.to], flaw };
         least = cost;
       }
     }

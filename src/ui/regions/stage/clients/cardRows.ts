@@ -70,6 +70,7 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
     fillRow({ kind: 'lease', bar: { width: barWidth(forms[0] ?? '', width, font), share } }, forms, width, font),
     ...(below !== undefined && rows === 3 ? rowsOf({ kind: 'note' }, [below]) : []),
   ]);
+  if (view.others !== undefined) bars.push(fillRow({ kind: 'heading' }, [view.others.text], width, font));
   if (view.state === 'idle') return [...title, ...note, ...bars];
   const result = view.result === fault ? [] : rowsOf({ kind: 'result' }, [view.result]);
   if (rows === 3) return [...title, ...rowsOf({ kind: 'request' }, requestForms(request)), ...result, ...note, ...bars];

@@ -1,20 +1,25 @@
 /**
- * Chooses the form of each card beside the members. A card that has no room wraps, then has smaller type or shortened rows, then
- * stands inside the ring, and last has two rows.
+ * Places the cards beside the members. First, each card that must be shown reserves a place, whatever its text, so that cards do not
+ * change sides when their texts change. Then each takes the largest of a few fixed forms that fits among the others.
  */
 import type { TextFont } from '../../../core/format/textWidth.ts';
+import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import type { Box } from '../geometry/primitives.ts';
-import { ASTRAY, bestPlace, type CardOwner, type CardPlace, type CardScene, INSIDE, OUTSIDE } from './cardPlace.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+import { bestPlace, type CardPlace, type CardScene, detachedPlace, FLAWS } from './cardPlace.ts';
 import { type CardForm, type CardRow, cardRows, rowWidth } from './cardRows.ts';
 import type { ClientView } from './clientViews.ts';
+import { mergeAtMembers, mergeEqual } from './mergeCards.ts';
 
-export interface ClientCard extends CardPlace {
+export interface ClientCard extends Omit<CardPlace, 'flaw'> {
   readonly view: ClientView;
   readonly rows: readonly CardRow[];
   readonly font: TextFont;
 }
+
+type PlacedCard = ClientCard & CardPlace;
 
 export function cardKey({ view }: ClientCard): string {
   return `${view.member} ${view.ordinal || view.name}`;
@@ -23,125 +28,145 @@ export function cardKey({ view }: ClientCard): string {
 /** The facts about a card that decide whether its smallest form fits. */
 export interface CardOutline {
   readonly member: number;
-  readonly bars: number;
+  /** Its leases, and the row that counts other clients. */
+  readonly extraRows: number;
 }
 
-export function outlineOf({ member, leases = [] }: ClientView): CardOutline {
-  return { member, bars: leases.length };
+export function outlineOf({ member, leases = [], others }: ClientView): CardOutline {
+  return { member, extraRows: leases.length + Number(others !== undefined) };
 }
 
 /** The least width of a card, and that of its smallest form; em. */
 const MIN_WIDTH = 8.75;
-/** The other forms, from the best, with the width at which they wrap or are shortened. */
-const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall?: true })[] = [
-  ...[15, 12, 10].map((ems) => ({ ems, wraps: true, rows: 3 }) as const),
-  ...[12, 10, MIN_WIDTH].map((ems) => ({ ems, isSmall: true, wraps: true, rows: 3 }) as const),
-  { ems: 12, isSmall: true, wraps: false, rows: 3 },
-  { ems: 12, isSmall: true, wraps: false, rows: 2 },
-  { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 2 },
+/** From the largest, with the width at which they wrap or are shortened. */
+const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall: boolean })[] = [
+  { ems: 15, isSmall: false, wraps: true, rows: 3 },
+  { ems: 11, isSmall: false, wraps: true, rows: 3 },
+  { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 3 },
+  { ems: 10, isSmall: true, wraps: false, rows: 3 },
 ];
 /** Above and below a card's rows together, em. */
 const PADDING = 0.6;
 
-/** In the order of `views`. If `fitsAll` holds for those that are not finished, none of these is left out. */
-export function placeClientCards(views: readonly ClientView[], scene: CardScene): readonly ClientCard[] {
-  const { layout } = scene;
-  const small = { ...layout, fontSize: layout.smallFontSize };
-  function* formsOf(view: ClientView, isShort: boolean) {
-    const formOf = (font: TextFont, ems: number, form: CardForm) => {
-      const rows = cardRows(view, ems * font.fontSize, form, font);
-      const width = Math.max(MIN_WIDTH * font.fontSize, ...rows.map((row) => rowWidth(row, font)));
-      return { view, rows, font, width, height: heightOf(rows.length, font) };
-    };
-    for (const rows of isShort ? [] : [3, 2]) {
-      const forms = FORMS.filter((each) => each.rows === rows).map((each) => formOf(each.isSmall ? small : layout, each.ems, each));
-      for (const freedom of [OUTSIDE, INSIDE]) for (const form of forms) yield { form, freedom, lacksRow: rows < 3 };
-    }
-    const size = smallestSize(outlineOf(view), layout);
-    const form = { view, font: small, rows: cardRows(view, size.width, { wraps: false, rows: 2 }, small), ...size };
-    yield* smallestForms(form);
+/** Unless cards may merge, the caller must check with `fitsAll` that those that are not finished have room. */
+export function placeClientCards(all: readonly ClientView[], scene: CardScene, messages: StageMessages): readonly ClientCard[] {
+  let needed: readonly ClientView[] = all.filter(({ isFinished }) => !isFinished);
+  let reserved = reserve(needed.map(outlineOf), scene);
+  for (const merge of scene.mayMergeCards ? [mergeEqual, mergeAtMembers] : []) {
+    const crowded = needed.filter((_, i) => !isOutside(reserved[i])).map(({ member }) => member);
+    if (crowded.length === 0) break;
+    needed = merge(needed, messages, reserved.includes(undefined) ? undefined : crowded);
+    reserved = reserve(needed.map(outlineOf), scene);
   }
-  const request = (view: ClientView, isShort: boolean) => ({
-    member: view.member,
-    isOptional: view.isFinished,
-    forms: () => formsOf(view, isShort),
-  });
-  const needed = views.filter(({ isFinished }) => !isFinished);
-  const isComplete = (cards: readonly unknown[]) => cards.length === needed.length;
-  const whole = placeAll(
-    needed.map((view) => request(view, false)),
-    scene,
-  );
-  const placed = isComplete(whole)
-    ? whole
-    : placeAll(
-        needed.map((view) => request(view, true)),
-        scene,
-      );
-  const finished = views.filter(({ isFinished }) => isFinished).map((view) => request(view, false));
-  return placeInOrder(finished, scene, placed).toSorted((a, b) => views.indexOf(a.view) - views.indexOf(b.view));
+  const cards: PlacedCard[] = [];
+  for (const [i, view] of [...needed, ...all.filter(({ isFinished }) => isFinished)].entries()) {
+    const others = [...cards, ...reserved.slice(i + 1).flatMap((place) => place ?? [])];
+    const rank = cards.filter((card) => card.view.member === view.member).length;
+    const card = largestCard({ ...view, rank }, reserved[i], scene, others) ?? nameCard(view, scene, others);
+    if (card !== undefined) cards.push(card);
+  }
+  return cards;
 }
 
-/** Whether there is room for these cards: in their smallest form, or with `isRoomy` in a usual one. */
-export function fitsAll(outlines: readonly CardOutline[], scene: CardScene, isRoomy = false): boolean {
-  const { layout } = scene;
-  const usual = { form: { width: 9.5 * layout.fontSize, height: heightOf(3, layout) }, freedom: OUTSIDE };
-  const requests = outlines.map((each) => ({
-    member: each.member,
-    forms: () => (isRoomy ? [usual] : smallestForms(smallestSize(each, layout))),
-  }));
-  return placeAll(requests, scene).length === outlines.length;
+export function fitsAll(outlines: readonly CardOutline[], scene: CardScene): boolean {
+  return !reserve(outlines, scene).includes(undefined);
 }
 
+/** Whether a card of the usual size fits outside the ring at each of these members. */
 export function hasRoomAt(members: readonly number[], layout: StageLayout): boolean {
-  return fitsAll(
-    members.map((member) => ({ member, bars: 0 })),
-    { layout, walls: [], labels: [] },
-    true,
-  );
+  const size = { width: 9.5 * layout.fontSize, height: heightOf(3, layout) };
+  const requests = members.map((member) => ({ member, ...size }));
+  return placeAll(requests, { layout, walls: [], labels: [maximizeButtonRect(layout)] }).every(isOutside);
+}
+
+function isOutside(place: CardPlace | undefined): boolean {
+  return place !== undefined && place.flaw < FLAWS.inside;
 }
 
 function heightOf(rows: number, font: TextFont): number {
   return rows * lineHeight(font) + Math.round(PADDING * font.fontSize);
 }
 
-function smallestSize({ bars }: CardOutline, layout: StageLayout): Box {
-  const font = { ...layout, fontSize: layout.smallFontSize };
-  return { width: MIN_WIDTH * font.fontSize, height: heightOf(2 + bars, font) };
+function smallFont({ smallFontSize, charWidth }: StageLayout): TextFont {
+  return { fontSize: smallFontSize, charWidth };
 }
 
-function smallestForms<Form>(form: Form) {
-  return [OUTSIDE, INSIDE, ASTRAY].map((freedom) => ({ form, freedom }));
+function smallSize(rows: number, layout: StageLayout): Box {
+  return { width: MIN_WIDTH * layout.smallFontSize, height: heightOf(rows, smallFont(layout)) };
 }
 
-interface CardRequest<Form extends Box> extends CardOwner {
-  /** In order of preference. */
-  forms(): Iterable<{ readonly form: Form; readonly freedom: number; readonly lacksRow?: boolean }>;
+type Places = readonly (CardPlace | undefined)[];
+
+/** Reserves three rows for each card, or two if that gives better places. */
+function reserve(outlines: readonly CardOutline[], scene: CardScene): Places {
+  const placesOf = (rows: number) =>
+    placeAll(
+      outlines.map(({ member, extraRows }) => ({ member, ...smallSize(rows + extraRows, scene.layout) })),
+      scene,
+    );
+  return unlessFlawed(placesOf(3), () => placesOf(2));
 }
 
-type Placed<Form> = Form & CardPlace & { readonly flaws?: number };
-
-/** An early card may take the best place of a later one, so the opposite order is tried too. */
-function placeAll<Form extends Box>(requests: readonly CardRequest<Form>[], scene: CardScene): readonly Placed<Form>[] {
-  const flawsOf = (placed: readonly Placed<Form>[]) =>
-    (requests.length - placed.length) * requests.length * 3 + placed.reduce((sum, { flaws = 0 }) => sum + flaws, 0);
-  const cards = placeInOrder(requests, scene, []);
-  const others = flawsOf(cards) > 0 && requests.length > 1 ? placeInOrder(requests.toReversed(), scene, []) : cards;
-  return flawsOf(others) < flawsOf(cards) ? others : cards;
-}
-
-function placeInOrder<Form extends Box>(
-  requests: readonly CardRequest<Form>[],
-  scene: CardScene,
-  before: readonly Placed<Form>[],
-): readonly Placed<Form>[] {
-  const cards = [...before];
-  for (const request of requests)
-    for (const { form, freedom, lacksRow = false } of request.forms()) {
-      const place = bestPlace(form, request, freedom, scene, cards);
-      if (place === undefined) continue;
-      cards.push({ ...form, ...place, flaws: freedom + Number(lacksRow) });
-      break;
+/** An early card may take the only place of a later one, so the members are also tried in the opposite order. */
+function placeAll(requests: readonly (Box & { readonly member: number })[], scene: CardScene): Places {
+  function inOrder(ordered: typeof requests): Places {
+    const placed = new Map<Box, CardPlace>();
+    for (const request of ordered) {
+      const { member, ...size } = request;
+      const rank = requests.filter((each) => each.member === member).indexOf(request);
+      const others = [...placed.values()];
+      let place = bestPlace(size, { member, rank }, scene, others);
+      if (scene.mayMergeCards) place ??= detachedPlace(size, { member }, scene, others);
+      if (place) placed.set(request, place);
     }
-  return cards;
+    return requests.map((request) => placed.get(request));
+  }
+  const orderOf = (member: number) => requests.findIndex((request) => request.member === member);
+  return unlessFlawed(inOrder(requests), () => inOrder(requests.toSorted((a, b) => orderOf(b.member) - orderOf(a.member))));
+}
+
+function unlessFlawed(places: Places, alternative: () => Places): Places {
+  const flawsOf = (all: Places) => all.reduce((sum, place) => sum + (place?.flaw ?? 100), 0);
+  const others = flawsOf(places) > 0 ? alternative() : places;
+  return flawsOf(others) < flawsOf(places) ? others : places;
+}
+
+function largestCard(
+  view: ClientView & { readonly rank: number },
+  reserved: CardPlace | undefined,
+  scene: CardScene,
+  others: readonly CardPlace[],
+): PlacedCard | undefined {
+  const { layout } = scene;
+  const small = smallFont(layout);
+  let best: PlacedCard | undefined;
+  for (const form of FORMS) {
+    // A whole card inside the ring is better than a shortened one outside it.
+    if (best !== undefined && (best.flaw === FLAWS.none || !form.wraps)) break;
+    const font = form.isSmall ? small : layout;
+    const rows = cardRows(view, form.ems * font.fontSize, form, font);
+    const width = Math.max(MIN_WIDTH * font.fontSize, ...rows.map((row) => rowWidth(row, font)));
+    const place = bestPlace({ width, height: heightOf(rows.length, font) }, view, scene, others);
+    if (place !== undefined && place.flaw < (best?.flaw ?? FLAWS.astray)) best = { ...place, view, rows, font };
+  }
+  if (best !== undefined || reserved === undefined) return best;
+  const named = reserved.flaw === FLAWS.detached ? withEndpoint(view) : view;
+  const three = cardRows(named, reserved.width, { wraps: false, rows: 3 }, small);
+  const rows =
+    heightOf(three.length, small) <= reserved.height ? three : cardRows(named, reserved.width, { wraps: false, rows: 2 }, small);
+  return { ...reserved, view, rows, font: small };
+}
+
+/** The last resort is one row, with the client's name or the number of clients. */
+function nameCard(view: ClientView, scene: CardScene, others: readonly CardPlace[]): PlacedCard | undefined {
+  if (view.isFinished) return undefined;
+  const font = smallFont(scene.layout);
+  const row = { kind: 'title', text: view.others?.total ?? view.name, tag: withEndpoint(view).endpoint } as const;
+  const place = detachedPlace({ width: rowWidth(row, font), height: heightOf(1, font) }, view, scene, others);
+  return place && { ...place, view, rows: [row], font };
+}
+
+/** The member's name takes the room of the icon. */
+function withEndpoint(view: ClientView): ClientView {
+  return view.member === 0 ? view : { ...view, ordinal: 0, isNamed: true, endpoint: `→ n${view.member}` };
 }

@@ -54,6 +54,9 @@ export interface ClientView {
   readonly isFinished?: boolean;
   readonly transit?: Transit | undefined;
   readonly leases?: readonly LeaseBar[];
+  /** A shared card stands for this many equal clients, or has a row that counts its member's other clients. */
+  readonly count?: number;
+  readonly others?: { readonly text: string; readonly total: string };
 }
 
 /** How long the card of a finished request stays, virtual µs. */

@@ -48,7 +48,10 @@ export function listHeight(stageHeight: number, clients: number, font: TextFont)
 
 /** The same for cards that have no room beside their members: one row each, their leases, and a row for a finished request. */
 export function briefListHeight(stageHeight: number, cards: readonly CardOutline[], font: TextFont): number {
-  const wanted = [...cards, { bars: 0 }].reduce((sum, { bars }) => sum + (1 + bars) * lineHeight(font) + PADDING + GAP, 0);
+  const wanted = [...cards, { extraRows: 0 }].reduce(
+    (sum, { extraRows }) => sum + (1 + extraRows) * lineHeight(font) + PADDING + GAP,
+    0,
+  );
   return Math.floor(Math.min(wanted, stageHeight * 0.45));
 }
 

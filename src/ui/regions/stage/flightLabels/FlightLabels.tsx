@@ -18,7 +18,8 @@ export function FlightLabels({ plan, onChange }: FlightLabelsProps) {
   const messages = useMessages();
   const run = useRun();
   const drawn = useDrawn();
-  const cards = useClientCards();
+  const placed = useClientCards();
+  const cards = useMemo(() => [placed.cards, placed.note ?? []].flat(), [placed]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other messages with the same ids
   const labeller = useMemo(() => createLabeller(plan, messages, drawn), [plan, messages, drawn, run]);
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);

@@ -4,7 +4,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import type { Flight, Frame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
-import { flightPosition } from '../geometry/flightPosition.ts';
+import { flightPosition, queueOf } from '../geometry/flightPosition.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
 import type { StagePlan } from '../planStage.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
@@ -57,7 +57,7 @@ export function createLabeller(
     const marks = new Map<number, readonly Point[]>();
     const scene = {
       layout,
-      occupied: [...labels, ...(cards ?? [])],
+      occupied: [...labels, ...(cards ?? []), ...new Set(frame.flights.flatMap((each) => queueOf(each, layout) ?? []))],
       walls: barriers.flatMap(({ pieces }) => pieces),
       cutMarks,
       marksAt(at: number) {

@@ -3,7 +3,8 @@
 import { type Flight, hasLink, progressOf } from '../../../../view/index.ts';
 import type { Barrier } from './divideStage.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
-import { along, crossing, distanceBetween, nearestOn, type Segment } from './primitives.ts';
+import { along, centreOf, crossing, distanceBetween, nearestOn, type Point, type Segment } from './primitives.ts';
+import { type QueuePlace, queuePlace } from './queuePlace.ts';
 
 export interface FlightPosition {
   readonly x: number;
@@ -60,7 +61,7 @@ export function flightPosition(
       progress = end;
     } else if (!isLossExplained) fate = 'doomed';
   }
-  const at = along(segment, progress);
+  const at = detourOf(flight, Math.min(time, flight.lostAt ?? time), layout, segment) ?? along(segment, progress);
   return {
     x: at.x,
     y: at.y,
@@ -70,6 +71,23 @@ export function flightPosition(
     fate,
     opacity,
   };
+}
+
+/** Undefined unless the message is held. */
+export function queueOf({ from, to, course }: Flight, layout: StageLayout): QueuePlace | undefined {
+  const isHeld = course !== undefined && course.end < 1 && isPlaced(layout, from) && isPlaced(layout, to);
+  return isHeld ? queuePlace(layout, from, to, course.end) : undefined;
+}
+
+/** The position of a message on its way to its queue, or from there to its receiver. */
+function detourOf(flight: Flight, time: number, layout: StageLayout, link: Segment): Point | undefined {
+  const { from, to, course, fault } = flight;
+  if (course === undefined || time < course.since) return undefined;
+  const share = time >= course.until ? 1 : (time - course.since) / (course.until - course.since);
+  const [queue] = queueOf(flight, layout) ?? [];
+  if (queue !== undefined) return along({ from: along(link, course.start), to: centreOf(queue) }, share);
+  if (fault !== 'released') return undefined;
+  return along({ from: centreOf(queuePlace(layout, from, to, course.start)[0]), to: link.to }, share);
 }
 
 /** How far a lost message travels, 0 … 1 of its link. `half` is half a glyph's width: it stops before the wall, not on it. */

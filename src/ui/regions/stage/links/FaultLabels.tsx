@@ -1,3 +1,4 @@
+/** Draws the labels of link faults. */
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StagePlan } from '../planStage.ts';

@@ -1,6 +1,7 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
 
-import { type CSSProperties, type ReactNode, useCallback } from 'react';
+import { type CSSProperties, useCallback } from 'react';
+import { createPortal } from 'react-dom';
 import { shallow } from 'zustand/vanilla/shallow';
 import { cutState } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
@@ -10,10 +11,8 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import type { StagePlan } from '../planStage.ts';
-import { FaultLabels } from './FaultLabels.tsx';
-import { describeLink, type LinkView, linkView } from './linkView.ts';
+import { describeLink, type LinkView, linkView, rulesOf } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
-import { rulesOf } from './sharedLabels.ts';
 
 interface LinkLayerProps {
   readonly className: string | undefined;
@@ -21,11 +20,11 @@ interface LinkLayerProps {
   readonly menus: Menus;
   /** The links that the current drag would cut. */
   readonly draft: Links | undefined;
-  /** Drawn above the links and below the controls of the hovered link. */
-  readonly children: ReactNode;
+  /** Receives the controls of the hovered link, which belong above the members. */
+  readonly topLayer: Element | null;
 }
 
-export function LinkLayer({ className, plan, menus, draft, children }: LinkLayerProps) {
+export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayerProps) {
   const { layout, partition } = plan;
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
@@ -91,21 +90,23 @@ export function LinkLayer({ className, plan, menus, draft, children }: LinkLayer
           />
         ))}
       </g>
-      <FaultLabels plan={plan} />
-      {children}
-      {views.map(
-        (view) =>
-          view.showsControls && (
-            <LinkControls
-              key={`offer ${view.a}-${view.b}`}
-              view={view}
-              layout={layout}
-              onPress={onPress}
-              onMenu={onMenu}
-              onHover={onHover}
-            />
+      {topLayer &&
+        createPortal(
+          views.map(
+            (view) =>
+              view.showsControls && (
+                <LinkControls
+                  key={`offer ${view.a}-${view.b}`}
+                  view={view}
+                  layout={layout}
+                  onPress={onPress}
+                  onMenu={onMenu}
+                  onHover={onHover}
+                />
+              ),
           ),
-      )}
+          topLayer,
+        )}
     </>
   );
 }

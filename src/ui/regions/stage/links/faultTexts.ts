@@ -1,10 +1,14 @@
-import type { Messages } from '../../../../i18n/index.ts';
+/** Words the labels of link faults and latencies. A message rule has one label, however many links it covers. */
+import { type Messages, nameLinks } from '../../../../i18n/index.ts';
+import { areTogether } from '../../../../view/index.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { memberPairs } from '../geometry/layout.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { type LinkFacts, type LinkFaults, linkFaults } from './linkView.ts';
+import { type LinkFacts, type LinkFaults, linkFaults, ruleLabel, rulesOf } from './linkView.ts';
 import type { FaultLabel } from './placeFaultLabels.ts';
-import { rulesOf, sharedLabels } from './sharedLabels.ts';
+
+/** A longer list of links is replaced by their number; characters. */
+const MAX_LINK_LIST_LENGTH = 20;
 
 /** In order of priority. */
 export function faultLabelsOf(frame: LinkFacts, ordinals: readonly number[], all: Messages, drawn: Drawn): readonly FaultLabel[] {
@@ -13,7 +17,7 @@ export function faultLabelsOf(frame: LinkFacts, ordinals: readonly number[], all
     .flatMap((rule) => (rule.type === 'hold' ? rule.links : []))
     .filter((link) => link.every((member) => ordinals.includes(member)));
   return [
-    ...linkLabels(links, ordinals.length, all.stage).map((label) => ({ ...label, held })),
+    ...[...ruleLabels(frame, links, all), ...delayLabels(links, ordinals.length, all.stage)].map((label) => ({ ...label, held })),
     ...(drawn.latencies ? latencyLabels(frame, links, all.stage) : []),
   ];
 }
@@ -36,17 +40,25 @@ function latencyLabels({ environment }: LinkFacts, links: readonly LinkFaults[],
   ];
 }
 
-function linkLabels(views: readonly LinkFaults[], members: number, messages: StageMessages): readonly FaultLabel[] {
-  const { rules, latency } = sharedLabels(views, members);
-  const shared = latency === undefined ? [...rules] : [...rules, [messages.latency(latency.time / 1_000), latency.links] as const];
-  return [
-    ...shared.map(([label, count]) => ({ forms: [`${messages.onLinks(count, views.length)}\n${label}`, label] })),
-    ...views.flatMap((view): readonly FaultLabel[] => {
-      const own = rulesOf(view).filter((rule) => !rules.has(rule));
-      const more = own.length > 1 ? ` +${own.length - 1}` : '';
-      const rule = own.slice(-1).map((text) => [text, text.replace(' ', '\n'), text.split(' ')[0]].map((form) => form + more));
-      const delay = view.latency === undefined || latency !== undefined ? [] : [[messages.latency(view.latency / 1_000)]];
-      return [...rule, ...delay].map((forms) => ({ forms, link: [view.a, view.b] }));
-    }),
-  ];
+function ruleLabels({ faults }: LinkFacts, links: readonly LinkFaults[], messages: Messages): readonly FaultLabel[] {
+  return [...new Set(links.flatMap(rulesOf))].map((text): FaultLabel => {
+    const pairs = links.filter((link) => rulesOf(link).includes(text)).map(({ a, b }) => [a, b] as const);
+    const [link] = pairs;
+    if (link && pairs.length === 1) return { forms: [text, text.replace(' ', '\n'), ...text.split(' ', 1)], link };
+    const directed = faults.rules.flatMap((rule) => (ruleLabel(rule, messages) === text ? rule.links : []));
+    const list = nameLinks(directed.filter((each) => areTogether(pairs, ...each)));
+    const isCounted = pairs.length === links.length || list.length > MAX_LINK_LIST_LENGTH;
+    return { forms: [`${isCounted ? messages.stage.onLinks(pairs.length, links.length) : list}\n${text}`, text] };
+  });
+}
+
+/** No line style marks a slow link, so slow links share a label only if all that are not cut have the same latency. */
+function delayLabels(links: readonly LinkFaults[], members: number, messages: StageMessages): readonly FaultLabel[] {
+  const open = links.filter(({ cut }) => cut !== 'both');
+  const labels = open.flatMap(({ a, b, latency }): readonly FaultLabel[] =>
+    latency === undefined ? [] : [{ forms: [messages.latency(latency / 1_000)], link: [a, b] }],
+  );
+  const text = labels[0]?.forms[0];
+  const isShared = text !== undefined && open.length >= members && open.every(({ latency }) => latency === open[0]?.latency);
+  return isShared ? [{ forms: [`${messages.onLinks(open.length, links.length)}\n${text}`, text] }] : labels;
 }

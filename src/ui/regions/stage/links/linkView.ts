@@ -18,7 +18,7 @@ import type { StageMessages } from '../menus/menuItems.ts';
 
 /**
  * How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running.
- * `joining`: it alone joins two sides.
+ * `joining`: it alone joins two sides, or remains among several cut links.
  */
 export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down' | 'joining';
 
@@ -73,23 +73,32 @@ export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Mes
       cut === 'both' || messages === undefined
         ? ''
         : rulesBetween(frame.faults.rules, a, b)
-            .map((rule) => formatAction(messages, describeMessageFault(rule), String).label[0] ?? '')
+            .map((rule) => ruleLabel(rule, messages))
             .join('\n'),
   };
+}
+
+export function ruleLabel(rule: Frame['faults']['rules'][number], messages: Messages): string {
+  return formatAction(messages, describeMessageFault(rule), String).label[0] ?? '';
+}
+
+export function rulesOf({ rules }: Pick<LinkView, 'rules'>): readonly string[] {
+  return rules === '' ? [] : rules.split('\n');
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
   const { network, showsControls, hasRoles, draft, messages } = options;
   const faults = linkFaults(frame, a, b, messages);
   const { cut } = faults;
-  const { shape, walls } = network;
+  const { shape, walls, cutLinks } = network;
   const emphasis = emphasisOf(frame, [a, b], hasRoles);
   const joinsSides = shape.type === 'joinedByLink' && areTogether([shape.link], a, b);
+  const remains = cut === 'none' && shape.type !== 'oneWay' && cutLinks.length > 1;
   return {
     ...faults,
     walled: isWalled({ walls }, a, b),
     arrowAt: shape.type === 'oneWay' ? ARROW_FRACTIONS[[a, b].indexOf(shape.member)] : undefined,
-    emphasis: joinsSides && emphasis !== 'down' ? 'joining' : emphasis,
+    emphasis: (joinsSides || remains) && emphasis !== 'down' ? 'joining' : emphasis,
     showsControls,
     wouldCut: cut !== 'both' && areTogether(draft ?? [], a, b),
   };

@@ -9,12 +9,15 @@ import {
   centreOf,
   distanceTo,
   gridOver,
+  grow,
   meanOf,
   type Point,
   type Rect,
   rectAround,
+  rectsOverlap,
   type Segment,
 } from '../geometry/primitives.ts';
+import { queuePlace } from '../geometry/queuePlace.ts';
 
 export interface FaultLabel {
   /** From longest to shortest. Each may have several lines. */
@@ -51,12 +54,12 @@ export function placeFaultLabels(
       text,
     }));
   return labels.flatMap(({ forms, link, held = [], isSetting }) => {
+    const queues = held.flatMap((each) => queuePlace(layout, ...each, HOLD_POINT)).map((rect) => grow(rect, layout.glyph / 3));
+    const coversQueue = (rect: Rect) => Number(queues.some((queue) => rectsOverlap(rect, queue)));
     const candidates = forms.flatMap((text) => {
-      if (link === undefined) return near(middle, text);
+      if (link === undefined) return near(middle, text).sort((a, b) => coversQueue(a) - coversQueue(b));
       const size = sizeOf(text);
       // Preferably clear of held messages, and then of the link's scissors and cut bars.
-      const queues = held.map((each) => along(linkSegment(layout, ...each), HOLD_POINT));
-      const coversQueue = (rect: Rect) => Number(queues.some((queue) => distanceTo(rect, queue) < layout.glyph));
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
       const onLink = FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text }));
       const isOwn = (other?: readonly number[]) => other?.every((member) => link.includes(member));

@@ -14,6 +14,8 @@ import styles from './Walls.module.css';
 
 export interface SideMoves {
   readonly sides: Sides;
+  /** All buttons are shown from the partition until the next other action. */
+  readonly showsAll: boolean;
   /** Moves the member, or says why it must stay. */
   move(member: number): void;
 }
@@ -25,9 +27,14 @@ export function useSideMoves(): SideMoves | undefined {
   const { quickActions } = useDrawn();
   const isAllowed = usePageState(({ challengeActions }) => isOffered('move', challengeActions));
   const sides = useFrame(movableSides, deepEqual);
+  const isWanted = useStageTool((tool) => tool.showsMoveButtons);
+  const showsAll = useFrame(
+    ({ changeList }) => isWanted && changeList.findLast((change) => change.type === 'action')?.network !== undefined,
+  );
   if (sides === undefined || !quickActions || !isAllowed) return undefined;
   return {
     sides,
+    showsAll,
     move: (member) =>
       isAlone(sides, member) ? actions.refuse(messages.reason.aloneOnSide(`n${member}`)) : actions.moveToOtherSide(member),
   };
@@ -35,7 +42,6 @@ export function useSideMoves(): SideMoves | undefined {
 
 export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; readonly moves: SideMoves }) {
   const messages = useMessages().stage;
-  const showsAll = useStageTool((tool) => tool.showsMoveButtons);
   const hovered = useSelection((state) => (state.hovered?.type === 'member' ? state.hovered.member : 0));
   const roving = useRovingFocus(layout.members.map(({ ordinal }) => ordinal).join(' '));
   // In the order of ordinals, because an element that is moved in the document loses the focus.
@@ -56,7 +62,7 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
           aria-label={messages.moveToOtherSide(`n${id}`)}
           aria-disabled={isAlone(moves.sides, place.ordinal)}
           data-move-member={id}
-          data-shown={showsAll || hovered === place.ordinal}
+          data-shown={moves.showsAll || hovered === place.ordinal}
           onClick={() => moves.move(place.ordinal)}
           onKeyDown={(event) => {
             if (!/^(Arrow|Home|End)/.test(event.key)) return;

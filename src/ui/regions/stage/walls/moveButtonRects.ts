@@ -1,11 +1,13 @@
 /** The places of the buttons that move members to the other side of a partition. */
+
+import { clamp } from '../../../../base/index.ts';
 import { memoize } from '../../../../view/index.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { badgeOffset, badgeRadius, crownAndTextRect, labelRects } from '../geometry/memberBounds.ts';
 import { grow, meanOf, overlapArea, type Point, type Rect, rectAround } from '../geometry/primitives.ts';
 
-/** At scale 1, px. A button is never larger than its member, and is smaller on a tight ring. */
-const MOVE_BUTTON_SIZE = 28;
+/** At scale 1, px. A button is much smaller than its member, so that it is not taken for one. Its target is larger. */
+const SIZE = { min: 16, max: 24 };
 /** The angles from the direction of the ring's middle, in order of preference; radians. */
 const TURNS = Array.from({ length: 32 }, (_, i) => ((i % 2 === 0 ? -i : i + 1) * Math.PI) / 32);
 /** `share` is the distance of a button's centre from the rim, in button sizes. */
@@ -25,12 +27,11 @@ export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & {
     square(place, Math.SQRT2 * layout.radius),
     square({ x: place.x + badgeOffset(layout), y: place.y - badgeOffset(layout) }, 2 * badgeRadius(layout)),
   ]);
+  const size = clamp(0.7 * layout.radius, SIZE.min, SIZE.max * layout.scale);
   const box = { x: 0, y: 0, ...layout.box };
   const costOf = (rect: Rect) =>
     Math.round(occupied.reduce((sum, other) => sum + overlapArea(rect, other), rect.width * rect.height - overlapArea(rect, box)));
   return members.map((place) => {
-    const toNeighbour = Math.min(...members.map(({ x, y }) => Math.hypot(x - place.x, y - place.y) || Number.POSITIVE_INFINITY));
-    const size = Math.min(MOVE_BUTTON_SIZE * layout.scale, 2 * outer, Math.max(20, toNeighbour / 3.2));
     const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
     const at = (angle: number, distance: number) =>
       square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size);
@@ -38,7 +39,7 @@ export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & {
     let least = Number.POSITIVE_INFINITY;
     for (const { turn, share } of CANDIDATES) {
       const rect = at(inwards + turn, outer + share * size);
-      // A button is round, so its square may touch a label.
+      // A button may touch the place of a label, which is wider than its text.
       const cost = costOf(grow(rect, -2));
       if (cost < least) {
         button = rect;

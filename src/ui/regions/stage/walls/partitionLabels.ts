@@ -4,7 +4,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import type { Island } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import type { Barrier } from '../geometry/divideStage.ts';
-import { createPlacer, type Label, maximizeButtonRect } from '../geometry/labelPlacer.ts';
+import { createPlacer, type Label } from '../geometry/labelPlacer.ts';
 import { linkSegments, memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import {
@@ -128,7 +128,7 @@ export function placeSidesNote(
     ring: layout,
     links: linkSegments(layout),
     walls,
-    labels: [maximizeButtonRect(layout), ...occupied],
+    labels: occupied,
   });
   return place({ candidates: candidates() }) ?? place({ candidates: candidates(), isOpaque: true });
 }
