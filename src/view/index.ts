@@ -77,7 +77,6 @@ export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export {
   type CutState,
-  cutLinksAmong,
   cutPairs,
   cutState,
   groupsAcross,

@@ -1,14 +1,13 @@
 /** The cluster diagram at the playhead: composes members, links, in-flight messages, walls and islands. See README.md. */
 
-import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
-import { cutState, type Frame } from '../../../view/index.ts';
+import { memo, useMemo, useRef, useState } from 'react';
+import { cutState } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
 import {
   useArrangement,
   useFrame,
   usePainter,
-  usePublishedFrame,
   useRun,
   useRunState,
   useSelection,
@@ -23,8 +22,7 @@ import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
 import { ClientCards, ClientCardsProvider, ClientLines } from './clients/ClientLayer.tsx';
 import { ClientList } from './clients/ClientList.tsx';
-import { hintOnLink } from './geometry/hintPositions.ts';
-import { placedOrdinals, type StageLayout } from './geometry/layout.ts';
+import { placedOrdinals, type StageLayout, scissorsPosition } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useBox } from './geometry/useBox.ts';
 import { FaultLabels } from './links/FaultLabels.tsx';
@@ -174,20 +172,13 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       </svg>
       {drawn.quorum && <IslandLabels islands={partition.islands} layout={layout} />}
       <ActionTarget layout={layout} />
-      {showsTooltip && menus.message === undefined && preview === undefined && (
-        <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} plan={plan} />}</WithFrame>
-      )}
+      {showsTooltip && menus.message === undefined && preview === undefined && <FlightTooltip tip={tip} plan={plan} />}
       <StageHint layout={layout} menus={menus} isDragging={preview !== undefined} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
       <A11yDescription past={!atLive} />
       <FollowNewestPut />
     </div>
   );
-}
-
-/** Re-renders only its children on every new frame, so that the rest of the stage need not subscribe. */
-function WithFrame({ children }: { readonly children: (frame: Frame) => ReactNode }) {
-  return children(usePublishedFrame((current) => current));
 }
 
 /** Speech is no faster than this. */
@@ -235,6 +226,6 @@ function StageHint({ layout, menus, isDragging, isHidden }: StageHintProps) {
   const hoveredLink = isOnStage && !isDragging && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => hoveredLink !== undefined && cutState(frame, hoveredLink.a, hoveredLink.b) === 'none');
   const hintId = useFirstRunHint(atLive && !isHidden && isOpen ? 'cut' : undefined);
-  const at = hoveredLink === undefined ? { x: 0, y: 0 } : hintOnLink(layout, hoveredLink.a, hoveredLink.b);
-  return <FirstRunHint hintId={hintId} at={at} />;
+  const at = hoveredLink === undefined ? { x: 0, y: 0 } : scissorsPosition(layout, hoveredLink.a, hoveredLink.b);
+  return <FirstRunHint hintId={hintId} at={{ x: at.x, y: at.y - 18 }} />;
 }

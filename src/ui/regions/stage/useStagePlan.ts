@@ -16,7 +16,7 @@ import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
-import { type MemberRequest, networkFactsOf, planStage, type StagePlan } from './planStage.ts';
+import { networkFactsOf, planStage, type RingRequest, type StagePlan } from './plan/planStage.ts';
 
 /** With less, the members would overlap; px. */
 const MIN_HEIGHT_ABOVE_LIST = 90;
@@ -41,11 +41,11 @@ export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: 
   const isPhone = useArrangement((shown) => shown.isPhone);
   const mayMergeCards = !namesClients && !isPhone && box.width * box.height >= MIN_AREA_WITHOUT_LIST;
   const planOf = useCallback(
-    (members: MemberRequest, layout?: StageLayout) =>
+    (members: RingRequest, layout?: StageLayout) =>
       planStage({ members, network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards }, layout),
     [network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards],
   );
-  const preferred = useMemberRequest(box, options);
+  const preferred = useRingRequest(box, options);
   const preferredPlan = useMemo(() => planOf(preferred), [planOf, preferred]);
   const overflow = useOverflowHeight(preferredPlan);
   const request = useMemo(() => withListBelow(preferred, overflow), [preferred, overflow]);
@@ -54,11 +54,11 @@ export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: 
   return useMemo(() => (layout === plan.layout ? plan : planOf(request, layout)), [planOf, request, plan, layout]);
 }
 
-function withListBelow(request: MemberRequest, listHeight: number): MemberRequest {
+function withListBelow(request: RingRequest, listHeight: number): RingRequest {
   return listHeight === 0 || request.box.height - listHeight < MIN_HEIGHT_ABOVE_LIST ? request : { ...request, listHeight };
 }
 
-function useMemberRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions): MemberRequest {
+function useRingRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions): RingRequest {
   const { tokens } = useApp();
   const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
   const { seats: ordinals, side } = useFrame(

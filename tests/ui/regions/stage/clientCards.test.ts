@@ -27,7 +27,7 @@ import {
   rectsOverlap,
   type Segment,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
 import { upTo } from './partitions.ts';
 import { planAround } from './plans.ts';

@@ -7,7 +7,7 @@ import { type ListedClient, listCards, listHeight } from '../../../../src/ui/reg
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { layoutStage, positionOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { distanceTo, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import type { KnownKeys } from '../../../../src/view/index.ts';
 import { partitionFrame, upTo } from './partitions.ts';
 

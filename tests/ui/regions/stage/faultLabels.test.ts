@@ -8,7 +8,7 @@ import {
   withLabels,
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { along, centreOf, distanceTo } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
+import { placeFaultLabels } from '../../../../src/ui/regions/stage/plan/placeFaultLabels.ts';
 import { NO_FAULTS } from '../../../../src/view/frame/faultTypes.ts';
 import { type Frame, HOLD_POINT } from '../../../../src/view/index.ts';
 import { cutLinks } from '../../../view/buildFrame.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { crossing, type Segment, sideOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks, placeWall, wallLine, wallSegment } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
-import { separatedIslands } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
+import { separatedIslands } from '../../../../src/ui/regions/stage/plan/islandLayout.ts';
 import { flightOf, islandOf } from '../../../view/buildFrame.ts';
 
 test('segments cross inside both, not beyond an end', () => {

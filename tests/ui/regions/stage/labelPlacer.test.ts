@@ -14,8 +14,8 @@ import {
   rectCrossesSegment,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placeFaultLabels } from '../../../../src/ui/regions/stage/links/placeFaultLabels.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { placeFaultLabels } from '../../../../src/ui/regions/stage/plan/placeFaultLabels.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
 import { drawPartition } from './randomPartition.ts';
 

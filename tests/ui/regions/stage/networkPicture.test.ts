@@ -5,6 +5,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { createPrng, pick } from '../../../../src/base/index.ts';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { partitionsOf, seatingOf } from '../../../../src/ui/core/run/seats.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
@@ -47,7 +48,13 @@ function problemsOf(frame: Frame, layout: StageLayout, needsWalls = false): stri
   const underWall = linksUnder(walls.flatMap(({ pieces }) => pieces));
   const underArc = linksUnder(oneWayArc?.pieces ?? []);
   return memberPairs(placedOrdinals(layout)).flatMap(([a, b]) => {
-    const { cut, walled, arrowAt } = linkView(frame, a, b, { network, showsControls: false, hasRoles: true, draft: undefined });
+    const { cut, walled, arrowAt } = linkView(frame, a, b, {
+      network,
+      showsControls: false,
+      hasRoles: true,
+      draft: undefined,
+      messages: ENGLISH,
+    });
     const cutDirections = Number(isCut(frame, a, b)) + Number(isCut(frame, b, a));
     // A cut link may pass through the gap that a wall has for another link.
     const isAcrossGap = shape.type === 'joinedByLink' && underWall.length > 0 && cutDirections === 2;

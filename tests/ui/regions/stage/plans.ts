@@ -2,7 +2,7 @@
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { DEFAULT_DRAWN } from '../../../../src/ui/core/views/drawnParts.ts';
 import { placedOrdinals, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { networkFactsOf, planStage } from '../../../../src/ui/regions/stage/planStage.ts';
+import { networkFactsOf, planStage } from '../../../../src/ui/regions/stage/plan/planStage.ts';
 import type { Frame } from '../../../../src/view/index.ts';
 import { quietFrame } from '../../../view/buildFrame.ts';
 

@@ -21,8 +21,8 @@ import {
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
-import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { islandArea } from '../../../../src/ui/regions/stage/plan/islandLayout.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import { allPartitions, partitionFrame } from './partitions.ts';
 
 /** Width, height and base radius. */

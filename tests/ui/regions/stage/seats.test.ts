@@ -7,7 +7,7 @@ import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLa
 import { positionOf } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { meanOf } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import { partitionFrame, upTo } from './partitions.ts';
 
 type Sides = readonly [readonly number[], readonly number[]];

@@ -7,8 +7,8 @@ import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLa
 import { withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { leaderMarkRect, roleLineHeight } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import { grow, rectsOverlap } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { moveButtonRects } from '../../../../src/ui/regions/stage/walls/moveButtonRects.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/walls/placePartition.ts';
+import { moveButtonRects } from '../../../../src/ui/regions/stage/plan/moveButtonRects.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
 import { seedsOf } from '../../../scale.ts';
 import { parseGroups, partitionFrame, upTo } from './partitions.ts';
 import { drawPartition } from './randomPartition.ts';

@@ -7,7 +7,7 @@ import { type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useRun, useSelection } from '../../../core/hooks.ts';
+import { usePublishedFrame, useRun, useSelection } from '../../../core/hooks.ts';
 import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
@@ -15,7 +15,7 @@ import { flightPosition } from '../geometry/flightPosition.ts';
 import { scissorsPosition } from '../geometry/layout.ts';
 import { distanceTo, type Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { drawnFlights } from './drawnFlights.ts';
 import { faultBadgeOf } from './messageMarks.ts';
 import { type FlightLabel, labelRectAt } from './paintLabels.ts';
@@ -131,11 +131,11 @@ const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], button';
 
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;
-  readonly frame: Frame;
   readonly plan: StagePlan;
 }
 
-export function FlightTooltip({ tip, frame, plan: { layout, partition } }: FlightTooltipProps) {
+export function FlightTooltip({ tip, plan: { layout, partition } }: FlightTooltipProps) {
+  const frame = usePublishedFrame((current) => current);
   const { stage: messages, headline } = useMessages();
   const run = useRun();
   const { selection } = useApp();

@@ -10,7 +10,7 @@ import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.t
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { canvasDelta, type PaintOptions, type StageColours } from './canvasState.ts';
 import { mainThreadPainter, type PainterClient, workerPainter } from './painterClient.ts';
 import type { FlightLabel } from './paintLabels.ts';

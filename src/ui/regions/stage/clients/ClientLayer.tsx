@@ -3,8 +3,8 @@
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { type Rect, segmentsOf } from '../geometry/primitives.ts';
-import type { StagePlan } from '../planStage.ts';
-import { placeSidesNote } from '../walls/partitionLabels.ts';
+import { placeSidesNote } from '../plan/partitionLabels.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
 import { type ClientCard, cardKey, placeClientCards } from './clientCards.ts';

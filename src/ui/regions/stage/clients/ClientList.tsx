@@ -4,7 +4,7 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { EDGE } from '../geometry/labelPlacer.ts';
 import { useBox } from '../geometry/useBox.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';

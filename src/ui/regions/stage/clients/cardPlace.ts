@@ -23,17 +23,10 @@ import {
   type Segment,
   segmentsOf,
 } from '../geometry/primitives.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import type { ClientView } from './clientViews.ts';
 
-export interface CardScene {
-  readonly layout: StageLayout;
-  readonly walls: readonly Segment[];
-  /** Those of walls, islands and faults. */
-  readonly labels: readonly Rect[];
-  readonly cutLinks?: readonly Segment[];
-  /** Cards that have no room merge or stand apart from their members, so that the members need not shrink for a list. */
-  readonly mayMergeCards?: boolean;
-}
+export type CardScene = Pick<StagePlan, 'layout' | 'walls' | 'labels'> & Partial<Pick<StagePlan, 'cutLinks' | 'mayMergeCards'>>;
 
 /** A finished request's card is dropped rather than cover a cut link. `rank` counts the earlier clients of its member. */
 type CardOwner = Pick<ClientView, 'member' | 'isFinished'> & { readonly rank?: number };
@@ -45,7 +38,7 @@ export interface CardPlace extends Rect {
 }
 
 /** From a member to its card, em. */
-const DISTANCES = [2.5, 1.8, 3.5, 5, 8];
+const DISTANCES = [2.5, 1.8, 4, 6.5, 8];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
 export const FLAWS = {
   none: 0,

@@ -1,6 +1,6 @@
 /**
- * Places the cards beside the members. First, each card that must be shown reserves a place, whatever its text, so that cards do not
- * change sides when their texts change. Then each takes the largest of a few fixed forms that fits among the others.
+ * Places the cards beside the members. First, each card that must be shown reserves a place, whatever its text, so that cards do
+ * not change sides when their texts change. Then each takes the largest of a few fixed forms that fits among the others.
  */
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
@@ -44,6 +44,7 @@ const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall: bool
   { ems: 11, isSmall: false, wraps: true, rows: 3 },
   { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 3 },
   { ems: 10, isSmall: true, wraps: false, rows: 3 },
+  { ems: 12, isSmall: true, wraps: false, rows: 2 },
 ];
 /** Above and below a card's rows together, em. */
 const PADDING = 0.6;

@@ -6,7 +6,7 @@ import { usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { useClientCards } from '../clients/ClientLayer.tsx';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { createLabeller, type LabelledGroup } from './labeller.ts';
 
 interface FlightLabelsProps {

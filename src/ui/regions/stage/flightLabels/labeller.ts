@@ -6,7 +6,7 @@ import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { drawnFlights } from '../canvas/drawnFlights.ts';
 import { flightPosition, queueOf } from '../geometry/flightPosition.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { type FlightGroup, groupFlights, readableFlights } from './groupFlights.ts';
 import { type PlacedFlightLabel, placeFlightLabel } from './placeFlightLabel.ts';
 

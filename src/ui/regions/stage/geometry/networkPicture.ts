@@ -2,15 +2,7 @@
  * Places the marks that show the network's shape: walls between groups, a gap for a joining link, and the arc of a one-way member.
  */
 
-import {
-  areTogether,
-  cutLinksAmong,
-  type Frame,
-  hasLink,
-  isWalled,
-  type NetworkShape,
-  networkShape,
-} from '../../../../view/index.ts';
+import { areTogether, cutState, type Frame, isWalled, type NetworkShape, networkShape } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { groupsOf, linksAcross } from '../../../core/run/linkLists.ts';
 import { type Barrier, type Division, divideStage, type PlacedWall } from './divideStage.ts';
@@ -47,13 +39,9 @@ export function placeNetwork({ cut, walls: drawnWalls }: NetworkState, layout: S
   const { walls, cells } = divisionOf(shape, drawnWalls, layout);
   const oneWayArc = shape.type === 'oneWay' ? arcAround(shape.member, layout) : undefined;
   const barriers = oneWayArc === undefined ? walls : [oneWayArc];
-  const cuts = cutLinksAmong(cut, placedOrdinals(layout));
-  const cutMarks = cuts
-    .filter((link) => !barriers.some(({ links }) => hasLink(links, ...link)))
-    .map((link) => scissorsPosition(layout, ...link));
-  const cutLinks = memberPairs(placedOrdinals(layout))
-    .filter((link) => areTogether(cuts, ...link) && !isWalled({ walls }, ...link))
-    .map((link) => linkSegment(layout, ...link));
+  const cuts = memberPairs(placedOrdinals(layout)).filter((link) => cutState({ cut }, ...link) !== 'none');
+  const cutMarks = cuts.filter((link) => !isWalled({ walls: barriers }, ...link)).map((link) => scissorsPosition(layout, ...link));
+  const cutLinks = cuts.filter((link) => !isWalled({ walls }, ...link)).map((link) => linkSegment(layout, ...link));
   return { shape, walls, cells, oneWayArc, barriers, cutMarks, cutLinks };
 }
 

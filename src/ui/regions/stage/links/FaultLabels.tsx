@@ -1,7 +1,7 @@
 /** Draws the labels of link faults. */
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import styles from './PeerLink.module.css';
 
 export function FaultLabels({ plan: { layout, faultLabels } }: { readonly plan: StagePlan }) {

@@ -2,7 +2,7 @@
 
 import { type CSSProperties, useCallback } from 'react';
 import { createPortal } from 'react-dom';
-import { shallow } from 'zustand/vanilla/shallow';
+import { deepEqual } from '../../../../base/index.ts';
 import { cutState } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -10,8 +10,8 @@ import { useFrame, useRun, useSelection } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Menus } from '../menus/useMenus.ts';
-import type { StagePlan } from '../planStage.ts';
-import { describeLink, type LinkView, linkView, rulesOf } from './linkView.ts';
+import type { StagePlan } from '../plan/planStage.ts';
+import { describeLink, linkView } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
 
 interface LinkLayerProps {
@@ -33,7 +33,6 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
   const drawn = useDrawn();
   const hasRoles = drawn.roles === true;
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
-  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
     draft === undefined && ((hovered?.a === a && hovered.b === b) || (link?.a === a && link.b === b));
@@ -42,7 +41,7 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
         linkView(frame, a, b, { network: partition, showsControls: showsControls(a, b), hasRoles, draft, messages: all }),
       ),
-    sameViews,
+    deepEqual,
   );
   const onPress = useCallback(
     (a: number, b: number, isBeside = false) => {
@@ -68,8 +67,9 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
     },
     [openLink, stageTool],
   );
-  const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
-  const name = (member: number) => names[member - 1] ?? '';
+  const shared = { layout, onPress, onMenu, onHover };
+  const controls = views.map((view) => view.showsControls && <LinkControls key={`${view.a}-${view.b}`} view={view} {...shared} />);
+  const name = (member: number) => `n${member}`;
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
@@ -79,34 +79,15 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
           <PeerLink
             key={`${view.a}-${view.b}`}
             view={view}
-            layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
-            label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}
-            buttonRef={roving.refFor(`${view.a}-${view.b}`)}
-            onPress={onPress}
-            onMenu={onMenu}
-            onHover={onHover}
-            onMove={onMove}
+            label={[describeLink(view, name, messages), ...view.rules].join('. ')}
+            refFor={roving.refFor}
+            {...shared}
+            onMove={roving.move}
           />
         ))}
       </g>
-      {topLayer &&
-        createPortal(
-          views.map(
-            (view) =>
-              view.showsControls && (
-                <LinkControls
-                  key={`offer ${view.a}-${view.b}`}
-                  view={view}
-                  layout={layout}
-                  onPress={onPress}
-                  onMenu={onMenu}
-                  onHover={onHover}
-                />
-              ),
-          ),
-          topLayer,
-        )}
+      {topLayer && createPortal(controls, topLayer)}
     </>
   );
 }
@@ -114,8 +95,4 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
 /** Enlarged members have thicker links. */
 function scaleOf({ radius }: StageLayout): CSSProperties {
   return { '--link-scale': Math.max(1, radius / 56) } as CSSProperties; // the type lacks custom properties
-}
-
-function sameViews(a: readonly LinkView[], b: readonly LinkView[]): boolean {
-  return a.length === b.length && a.every((view, i) => shallow(view, b[i]));
 }

@@ -1,6 +1,7 @@
 /** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
 
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { shortcutKeyOf } from '../../../core/keyEvents.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
@@ -15,12 +16,12 @@ interface PeerLinkProps {
   readonly layout: StageLayout;
   readonly tabbable: boolean;
   readonly label: string;
-  readonly buttonRef: Ref<SVGGElement>;
+  readonly refFor: (id: string) => Ref<SVGGElement>;
   /** @param isBeside a finger touched down too far from the line to mean it for certain, or on a line that a wall replaces */
   readonly onPress: (a: number, b: number, isBeside?: boolean) => void;
   readonly onMenu: (a: number, b: number, x: number, y: number) => void;
   readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
-  readonly onMove: (a: number, b: number, key: string) => void;
+  readonly onMove: (id: string, key: string) => void;
 }
 
 /** A touch held this long opens the menu. */
@@ -29,7 +30,7 @@ const LONG_PRESS_MS = 500;
 const TAP_DISTANCE = 12;
 
 export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
-  const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
+  const { view, layout, tabbable, label, refFor, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
   const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const touchStart = useRef({ x: 0, y: 0 });
@@ -60,7 +61,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onMenu(a, b, scissors.x, scissors.y);
     } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
       event.preventDefault();
-      onMove(a, b, event.key);
+      onMove(`${a}-${b}`, event.key);
     }
   };
   const openMenu = (link: readonly [number, number]) => {
@@ -87,7 +88,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
     <g
-      ref={buttonRef}
+      ref={refFor(`${a}-${b}`)}
       className={styles.link}
       role="button"
       tabIndex={tabbable ? 0 : -1}
@@ -95,7 +96,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       aria-describedby="stage-link-help"
       data-link={`${a}-${b}`}
       data-cut={cut}
-      data-unreliable={view.rules !== ''}
+      data-unreliable={view.rules.length > 0}
       data-emphasis={view.emphasis}
       data-walled={view.walled}
       data-offered={view.showsControls}
@@ -146,28 +147,9 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       </g>
     </g>
   );
-}, sameProps);
+}, deepEqual);
 
-function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
-  return (
-    (Object.keys(a.view) as (keyof LinkView)[]).every((key) => a.view[key] === b.view[key]) && // a LinkView has no other keys
-    a.layout === b.layout &&
-    a.tabbable === b.tabbable &&
-    a.label === b.label &&
-    a.onPress === b.onPress &&
-    a.onMenu === b.onMenu &&
-    a.onHover === b.onHover &&
-    a.onMove === b.onMove
-  );
-}
-
-interface LinkControlsProps {
-  readonly view: LinkView;
-  readonly layout: StageLayout;
-  readonly onPress: (a: number, b: number) => void;
-  readonly onMenu: (a: number, b: number, x: number, y: number) => void;
-  readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
-}
+type LinkControlsProps = Pick<PeerLinkProps, 'view' | 'layout' | 'onPress' | 'onMenu' | 'onHover'>;
 
 /** A hovered link's cut or heal icon and menu button. Drawn on top, so that no other link or member takes the pointer first. */
 export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {

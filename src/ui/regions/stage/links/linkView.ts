@@ -1,20 +1,11 @@
 /** The view model of a link, and its accessible label. */
 
-import { formatAction, type Messages } from '../../../../i18n/index.ts';
-import {
-  areTogether,
-  type CutState,
-  cutState,
-  describeMessageFault,
-  type Frame,
-  isLeaderNow,
-  isWalled,
-  linkDelayOf,
-  rulesBetween,
-} from '../../../../view/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
+import { areTogether, type Frame, isLeaderNow, isWalled } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import type { NetworkPicture } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
+import { type LinkFaults, linkFaults } from '../plan/faultTexts.ts';
 
 /**
  * How strongly an open link is drawn. `plain`: the picture has no roles, so all are alike. `down`: a member is not running.
@@ -25,19 +16,11 @@ export type LinkEmphasis = 'leader' | 'plain' | 'quiet' | 'down' | 'joining';
 /** An arrow stands away from the arc, which is around member a or around member b. */
 const ARROW_FRACTIONS = [0.75, 0.25];
 
-export interface LinkView {
-  /** a < b, ordinals. */
-  readonly a: number;
-  readonly b: number;
-  readonly cut: CutState;
+export interface LinkView extends LinkFaults {
   /** A wall cuts it, and is drawn in its place. */
   readonly walled: boolean;
   /** An arc marks its cut direction, so it only has an arrow for the other, at this fraction of its length. */
   readonly arrowAt: number | undefined;
-  /** Latency in µs, if the link has been slowed. */
-  readonly latency: number | undefined;
-  /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
-  readonly rules: string;
   readonly emphasis: LinkEmphasis;
   /** Shows the hover controls for cutting or healing. */
   readonly showsControls: boolean;
@@ -49,41 +32,9 @@ interface LinkViewOptions {
   readonly network: NetworkPicture;
   readonly showsControls: boolean;
   readonly hasRoles: boolean;
-  /** Omitted: rules are not shown. */
-  readonly messages?: Messages;
+  readonly messages: Messages;
   /** The links that the current drag would cut. */
   readonly draft: Links | undefined;
-}
-
-export type LinkFaults = Pick<LinkView, 'a' | 'b' | 'cut' | 'latency' | 'rules'>;
-
-export interface LinkFacts extends Pick<Frame, 'cut' | 'environment'> {
-  readonly faults: Pick<Frame['faults'], 'rules' | 'latencies'>;
-}
-
-export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Messages | undefined): LinkFaults {
-  const cut = cutState(frame, a, b);
-  return {
-    a,
-    b,
-    cut,
-    // A fully cut link carries nothing, so its latency is not shown.
-    latency: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
-    rules:
-      cut === 'both' || messages === undefined
-        ? ''
-        : rulesBetween(frame.faults.rules, a, b)
-            .map((rule) => ruleLabel(rule, messages))
-            .join('\n'),
-  };
-}
-
-export function ruleLabel(rule: Frame['faults']['rules'][number], messages: Messages): string {
-  return formatAction(messages, describeMessageFault(rule), String).label[0] ?? '';
-}
-
-export function rulesOf({ rules }: Pick<LinkView, 'rules'>): readonly string[] {
-  return rules === '' ? [] : rules.split('\n');
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {

@@ -1,5 +1,6 @@
 /** The SVG layer of all members at the playhead. */
 import { useCallback } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownKey } from '../../../core/followedKey.ts';
@@ -8,18 +9,10 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf } from '../geometry/layout.ts';
 import { hasOneRoleLine, hasTermInside, MINI_LOG } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
 import { MemberNode } from './MemberNode.tsx';
-import {
-  describeMachine,
-  describePendingAction,
-  describeState,
-  type MemberView,
-  memberView,
-  roleLabel,
-  sameView,
-} from './memberView.ts';
+import { describeMachine, describePendingAction, describeState, memberView, roleLabel } from './memberView.ts';
 
 interface MemberLayerProps {
   readonly className: string | undefined;
@@ -58,13 +51,12 @@ export function MemberLayer({ className, plan: { layout, walls, partition }, men
         drawn,
       ),
     );
-  }, sameViews);
+  }, deepEqual);
   const onHover = useCallback(
     (member: number | undefined) => selection.getState().hover(member === undefined ? undefined : { type: 'member', member }),
     [selection],
   );
   const { members: roving, selectedMember, openMember } = menus;
-  const onMove = useCallback((member: number, pressed: string) => roving.move(String(member), pressed), [roving.move]);
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
@@ -91,16 +83,12 @@ export function MemberLayer({ className, plan: { layout, walls, partition }, men
               ...(view.revision === undefined ? [] : [messages.revision(view.revision)]),
               ...sites.slice(view.ordinal - 1, view.ordinal),
             ].join(messages.comma)}
-            buttonRef={roving.refFor(String(view.ordinal))}
+            refFor={roving.refFor}
             onSelect={openMember}
             onHover={onHover}
-            onMove={onMove}
+            onMove={roving.move}
           />
         ))}
     </g>
   );
-}
-
-function sameViews(a: readonly MemberView[], b: readonly MemberView[]): boolean {
-  return a.length === b.length && a.every((view, i) => sameView(view, b[i] as MemberView)); // the lengths are equal
 }

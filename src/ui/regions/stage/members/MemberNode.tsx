@@ -1,6 +1,7 @@
 /** One interactive member on the stage, with its role above it and its value below. Shape shows the role and hue shows the term. */
 
 import { type KeyboardEvent, memo, type Ref } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { useArrangement } from '../../../core/hooks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useMention } from '../../../core/useMention.ts';
@@ -15,7 +16,7 @@ import styles from './MemberNode.module.css';
 import { MemberRole } from './MemberRole.tsx';
 import { MemberShape } from './MemberShape.tsx';
 import { MemberValue } from './MemberValue.tsx';
-import { type MemberView, sameView } from './memberView.ts';
+import type { MemberView } from './memberView.ts';
 import { NumberText } from './NumberText.tsx';
 
 interface MemberNodeProps {
@@ -27,14 +28,14 @@ interface MemberNodeProps {
   readonly hovered: boolean;
   readonly tabbable: boolean;
   readonly label: string;
-  readonly buttonRef: Ref<SVGGElement>;
+  readonly refFor: (id: string) => Ref<SVGGElement>;
   readonly onSelect: (ordinal: number) => void;
   readonly onHover: (ordinal: number | undefined) => void;
-  readonly onMove: (ordinal: number, key: string) => void;
+  readonly onMove: (id: string, key: string) => void;
 }
 
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
-  const { view, position: place, layout, walls, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
+  const { view, position: place, layout, walls, selected, hovered, tabbable, label, refFor, onSelect, onHover, onMove } = props;
   const { gap, small } = layout;
   const drawn = useDrawn();
   // The role and the value touch the outermost ring that is drawn.
@@ -49,13 +50,13 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       onSelect(view.ordinal);
     } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
       event.preventDefault();
-      onMove(view.ordinal, event.key);
+      onMove(String(view.ordinal), event.key);
     }
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
     <g
-      ref={buttonRef}
+      ref={refFor(String(view.ordinal))}
       className={styles.member}
       transform={`translate(${place.x} ${place.y})`}
       role="button"
@@ -98,27 +99,11 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       <MemberValue view={view} layout={layout} rim={rim} />
     </g>
   );
-}, sameProps);
+}, deepEqual);
 
 /** Keeps the button's bounding box centred on the disc, because assistive technology and scripts click the centre of that box. */
 function CentredBounds({ layout }: { readonly layout: StageLayout }) {
   const { x, y, width } = roleRect(layout, { x: 0, y: 0 });
   const height = Math.max(-y, layout.outer + 3 * layout.fontSize);
   return <rect x={x} y={-height} width={width} height={2 * height} fill="none" />;
-}
-
-function sameProps(a: MemberNodeProps, b: MemberNodeProps): boolean {
-  return (
-    sameView(a.view, b.view) &&
-    a.layout === b.layout &&
-    a.walls === b.walls &&
-    a.position === b.position &&
-    a.selected === b.selected &&
-    a.hovered === b.hovered &&
-    a.tabbable === b.tabbable &&
-    a.label === b.label &&
-    a.onSelect === b.onSelect &&
-    a.onHover === b.onHover &&
-    a.onMove === b.onMove
-  );
 }

@@ -100,20 +100,6 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
   };
 }
 
-export function sameView(a: MemberView, b: MemberView): boolean {
-  const { votes, cells, ...rest } = a;
-  return (
-    (Object.keys(rest) as (keyof typeof rest)[]).every((key) => a[key] === b[key]) && // `rest` has no other keys
-    votes.length === b.votes.length &&
-    votes.every((vote, i) => vote === b.votes[i]) &&
-    cells.length === b.cells.length &&
-    cells.every((cell, i) => {
-      const other = b.cells[i];
-      return other !== undefined && cell.index === other.index && cell.term === other.term && cell.fill === other.fill;
-    })
-  );
-}
-
 export function diskFaultOf(frame: Frame, ordinal: number): MemberView['disk'] {
   const syncTime = syncTimeOf(frame, ordinal);
   return syncTime === undefined ? undefined : Number.isFinite(syncTime) ? 'slowDisk' : 'stalledDisk';

@@ -9,7 +9,7 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { SWAP_PATH } from '../geometry/svgPaths.ts';
 import { useRovingFocus } from '../menus/useRovingFocus.ts';
-import { moveButtonRects } from './moveButtonRects.ts';
+import { moveButtonRects } from '../plan/moveButtonRects.ts';
 import styles from './Walls.module.css';
 
 export interface SideMoves {

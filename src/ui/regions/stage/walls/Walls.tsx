@@ -12,7 +12,7 @@ import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { type Point, segmentsOf } from '../geometry/primitives.ts';
 import { round, roundedPath, segmentsPath } from '../geometry/svgPaths.ts';
-import type { IslandView, OneWayView, WallView } from './placePartition.ts';
+import type { IslandView, OneWayView, WallView } from '../plan/placePartition.ts';
 import type { DragPreview } from './useStageDrag.ts';
 import styles from './Walls.module.css';
 

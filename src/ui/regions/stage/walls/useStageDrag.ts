@@ -6,7 +6,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import type { PlacedWall } from '../geometry/divideStage.ts';
 import { isPlaced } from '../geometry/layout.ts';
 import { distanceBetween, type Point } from '../geometry/primitives.ts';
-import type { StagePlan } from '../planStage.ts';
+import type { StagePlan } from '../plan/planStage.ts';
 import { type Gesture, memberGesture, strokeGesture, wallGesture } from './gestures.ts';
 
 /** A pointer that moves less than this is a click, px. */

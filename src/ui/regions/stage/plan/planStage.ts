@@ -1,19 +1,18 @@
 /**
- * Lays out the stage: the members, then the walls, and then the labels of walls, islands and faults. The result is the stage's plan,
- * which the layers only draw. The clients' cards are a second step (`clients/clientCards.ts`), because they change more often.
+ * Lays out the stage: the members, then the walls, and then the labels of walls, islands and faults. The result is the stage's
+ * plan, which the layers only draw. The clients' cards are a second step, because they change more often.
  */
-import type { Messages } from '../../../i18n/index.ts';
-import { type Frame, memoize } from '../../../view/index.ts';
-import type { Drawn } from '../../core/views/drawnParts.ts';
-import type { CardScene } from './clients/cardPlace.ts';
-import { chooseLayout, type LayoutRequest } from './geometry/chooseLayout.ts';
-import { maximizeButtonRect } from './geometry/labelPlacer.ts';
-import { placedOrdinals, type StageLayout, withLabels } from './geometry/layout.ts';
-import { faultLabelsOf } from './links/faultTexts.ts';
-import type { LinkFacts } from './links/linkView.ts';
-import { type PlacedFaultLabel, placeFaultLabels } from './links/placeFaultLabels.ts';
-import { moveButtonRects } from './walls/moveButtonRects.ts';
-import { type PartitionFacts, type PlacedPartition, placePartition } from './walls/placePartition.ts';
+import type { Messages } from '../../../../i18n/index.ts';
+import { type Frame, memoize } from '../../../../view/index.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
+import { chooseLayout, type LayoutRequest } from '../geometry/chooseLayout.ts';
+import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
+import { placedOrdinals, type StageLayout, withLabels } from '../geometry/layout.ts';
+import type { Rect, Segment } from '../geometry/primitives.ts';
+import { faultLabelsOf, type LinkFacts } from './faultTexts.ts';
+import { moveButtonRects } from './moveButtonRects.ts';
+import { type PlacedFaultLabel, placeFaultLabels } from './placeFaultLabels.ts';
+import { type PartitionFacts, type PlacedPartition, placePartition } from './placePartition.ts';
 
 export type NetworkFacts = PartitionFacts & LinkFacts;
 
@@ -23,7 +22,7 @@ export function networkFactsOf({ cut, walls, islands, faults: { rules, latencies
   return { cut, walls, islands: groups, faults: { rules, latencies }, environment };
 }
 
-export interface MemberRequest extends LayoutRequest {
+export interface RingRequest extends LayoutRequest {
   /** See `withLabels`. */
   readonly hasValues: boolean;
   readonly down: readonly number[];
@@ -33,17 +32,21 @@ export interface MemberRequest extends LayoutRequest {
 }
 
 export interface StageRequest {
-  readonly members: MemberRequest;
+  readonly members: RingRequest;
   readonly network: NetworkFacts;
   readonly messages: Messages;
   readonly drawn: Drawn;
   readonly showsMoveButtons: boolean;
   readonly isPhone: boolean;
+  /** Cards that have no room merge or stand apart from their members, so that the members need not shrink for a list. */
   readonly mayMergeCards: boolean;
 }
 
-/** The cards and the labels of messages avoid its `walls` and `labels`. */
-export interface StagePlan extends CardScene {
+export interface StagePlan extends Pick<StageRequest, 'mayMergeCards'>, Pick<PlacedPartition, 'cutLinks'> {
+  readonly layout: StageLayout;
+  /** The cards and the labels of messages avoid these walls, and these labels and buttons. */
+  readonly walls: readonly Segment[];
+  readonly labels: readonly Rect[];
   readonly listHeight: number;
   readonly hasList: boolean;
   readonly partition: PlacedPartition;
@@ -74,7 +77,7 @@ export function planStage(request: StageRequest, layout = placeMembers(request.m
 }
 
 /** Memoized, so that the members and the canvas are not drawn again when only a wall or a label changes. */
-const placeMembers = memoize(({ listHeight, listWidth, hasValues, down, ...request }: MemberRequest): StageLayout => {
+const placeMembers = memoize(({ listHeight, listWidth, hasValues, down, ...request }: RingRequest): StageLayout => {
   const box = { width: request.box.width, height: request.box.height - listHeight };
   const besideList = { box: { ...box, width: box.width - 2 * listWidth }, hasRevisions: false, hasClientList: true };
   const ring = chooseLayout(listHeight + listWidth > 0 ? { ...request, ...besideList } : request);

@@ -1,14 +1,48 @@
 /** Words the labels of link faults and latencies. A message rule has one label, however many links it covers. */
-import { type Messages, nameLinks } from '../../../../i18n/index.ts';
-import { areTogether } from '../../../../view/index.ts';
+import { formatAction, type Messages, nameLinks } from '../../../../i18n/index.ts';
+import {
+  areTogether,
+  type CutState,
+  cutState,
+  describeMessageFault,
+  type Frame,
+  linkDelayOf,
+  rulesBetween,
+} from '../../../../view/index.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { memberPairs } from '../geometry/layout.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
-import { type LinkFacts, type LinkFaults, linkFaults, ruleLabel, rulesOf } from './linkView.ts';
 import type { FaultLabel } from './placeFaultLabels.ts';
 
 /** A longer list of links is replaced by their number; characters. */
 const MAX_LINK_LIST_LENGTH = 20;
+
+export interface LinkFacts extends Pick<Frame, 'cut' | 'environment'> {
+  readonly faults: Pick<Frame['faults'], 'rules' | 'latencies'>;
+}
+
+export interface LinkFaults {
+  /** a < b, ordinals. */
+  readonly a: number;
+  readonly b: number;
+  readonly cut: CutState;
+  /** Latency in µs, if the link has been slowed. */
+  readonly latency: number | undefined;
+  /** Short labels of its message rules, oldest first. */
+  readonly rules: readonly string[];
+}
+
+/** A fully cut link carries nothing, so its other faults are not shown. */
+export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Messages): LinkFaults {
+  const cut = cutState(frame, a, b);
+  if (cut === 'both') return { a, b, cut, latency: undefined, rules: [] };
+  const rules = rulesBetween(frame.faults.rules, a, b).map((rule) => ruleLabel(rule, messages));
+  return { a, b, cut, latency: linkDelayOf(frame, a, b), rules };
+}
+
+function ruleLabel(rule: Frame['faults']['rules'][number], messages: Messages): string {
+  return formatAction(messages, describeMessageFault(rule), String).label[0] ?? '';
+}
 
 /** In order of priority. */
 export function faultLabelsOf(frame: LinkFacts, ordinals: readonly number[], all: Messages, drawn: Drawn): readonly FaultLabel[] {
@@ -41,8 +75,8 @@ function latencyLabels({ environment }: LinkFacts, links: readonly LinkFaults[],
 }
 
 function ruleLabels({ faults }: LinkFacts, links: readonly LinkFaults[], messages: Messages): readonly FaultLabel[] {
-  return [...new Set(links.flatMap(rulesOf))].map((text): FaultLabel => {
-    const pairs = links.filter((link) => rulesOf(link).includes(text)).map(({ a, b }) => [a, b] as const);
+  return [...new Set(links.flatMap(({ rules }) => rules))].map((text): FaultLabel => {
+    const pairs = links.filter((link) => link.rules.includes(text)).map(({ a, b }) => [a, b] as const);
     const [link] = pairs;
     if (link && pairs.length === 1) return { forms: [text, text.replace(' ', '\n'), ...text.split(' ', 1)], link };
     const directed = faults.rules.flatMap((rule) => (ruleLabel(rule, messages) === text ? rule.links : []));
