@@ -32,7 +32,7 @@ export function inspectRing(page: Page): Promise<RingReport> {
     const find = () => document.querySelector<HTMLElement>('[data-region="stage"]');
     // A list of clients takes a part of the height.
     const isAdapted = () => {
-      const [picture, list] = find()?.querySelectorAll('svg[role="presentation"]') ?? [];
+      const [picture, , list] = find()?.querySelectorAll('svg[role="presentation"]') ?? [];
       const spare = (find()?.clientHeight ?? 0) - (picture?.clientHeight ?? 0);
       return picture !== undefined && picture.clientWidth === find()?.clientWidth && (list ? spare > 0 : spare === 0);
     };

@@ -17,10 +17,11 @@ import { planAround } from './plans.ts';
 test.each([
   [1, 4],
   [4, 1],
+  [3, 4],
 ])('messages that are held from n%i to n%i do not cover the label', (from, to) => {
   const layout = layoutStage(5, { width: 457, height: 568 }, 70, 1, { hasRevisions: true });
   const queue = along(linkSegment(layout, from, to), HOLD_POINT);
-  const labels = placeFaultLabels([{ forms: ['hold MsgApp'], link: [1, 4], held: [[from, to]] }], layout, [], []);
+  const labels = placeFaultLabels([{ forms: ['hold MsgApp'], link: [from, to], held: [[from, to]] }], layout, [], []);
   expect(labels.map((label) => distanceTo(label, queue) >= layout.glyph)).toEqual([true]);
 });
 

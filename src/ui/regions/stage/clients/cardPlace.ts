@@ -38,7 +38,7 @@ export interface CardPlace extends Rect {
 }
 
 /** From a member to its card, em. */
-const DISTANCES = [2.5, 1.8, 4, 6.5, 8];
+const DISTANCES = [2.5, 1.8, 4, 6];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
 export const FLAWS = {
   none: 0,

@@ -87,7 +87,8 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
   const named = { kind: 'request', name: `${name}: `, tag } as const;
   const fits = (text: string) => rowWidth({ ...named, text }, font) <= width;
   if (!wraps && ['watch …/key', ...command].some(fits)) return [fillRow(named, command, width, font), ...rest];
-  return [...(view.isNamed ? title : rowsOf({ kind: 'request' }, command)), ...rest];
+  // Below a name alone, an event would read as that client's own write.
+  return [...(view.isNamed && view.state !== 'event' ? title : rowsOf({ kind: 'request' }, command)), ...rest];
 }
 
 /** From the longest. A put becomes `key=value`, as in the log, before it loses its end. */

@@ -53,10 +53,13 @@ const PADDING = 0.6;
 export function placeClientCards(all: readonly ClientView[], scene: CardScene, messages: StageMessages): readonly ClientCard[] {
   let needed: readonly ClientView[] = all.filter(({ isFinished }) => !isFinished);
   let reserved = reserve(needed.map(outlineOf), scene);
-  for (const merge of scene.mayMergeCards ? [mergeEqual, mergeAtMembers] : []) {
-    const crowded = needed.filter((_, i) => !isOutside(reserved[i])).map(({ member }) => member);
-    if (crowded.length === 0) break;
-    needed = merge(needed, messages, reserved.includes(undefined) ? undefined : crowded);
+  const crowded = needed.filter((_, i) => !isOutside(reserved[i])).map(({ member }) => member);
+  if (scene.mayMergeCards && crowded.length > 0) {
+    needed = mergeEqual(needed, messages, crowded);
+    reserved = reserve(needed.map(outlineOf), scene);
+  }
+  if (scene.mayMergeCards && reserved.includes(undefined)) {
+    needed = mergeAtMembers(needed, messages, crowded);
     reserved = reserve(needed.map(outlineOf), scene);
   }
   const cards: PlacedCard[] = [];
@@ -140,6 +143,8 @@ function largestCard(
 ): PlacedCard | undefined {
   const { layout } = scene;
   const small = smallFont(layout);
+  // A larger form may be astray only if the smallest one is.
+  const limit = (reserved?.flaw ?? 0) >= FLAWS.astray ? FLAWS.detached : FLAWS.astray;
   let best: PlacedCard | undefined;
   for (const form of FORMS) {
     // A whole card inside the ring is better than a shortened one outside it.
@@ -148,7 +153,7 @@ function largestCard(
     const rows = cardRows(view, form.ems * font.fontSize, form, font);
     const width = Math.max(MIN_WIDTH * font.fontSize, ...rows.map((row) => rowWidth(row, font)));
     const place = bestPlace({ width, height: heightOf(rows.length, font) }, view, scene, others);
-    if (place !== undefined && place.flaw < (best?.flaw ?? FLAWS.astray)) best = { ...place, view, rows, font };
+    if (place !== undefined && place.flaw < (best?.flaw ?? limit)) best = { ...place, view, rows, font };
   }
   if (best !== undefined || reserved === undefined) return best;
   const named = reserved.flaw === FLAWS.detached ? withEndpoint(view) : view;

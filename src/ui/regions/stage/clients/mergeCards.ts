@@ -4,8 +4,8 @@ import type { ClientView } from './clientViews.ts';
 
 type Views = readonly ClientView[];
 
-/** Merges the clients that have the same type of command and the same state. @param members omitted: at all members */
-export function mergeEqual(views: Views, messages: StageMessages, members?: readonly number[]): Views {
+/** Merges the clients that have the same type of command and the same state. */
+export function mergeEqual(views: Views, messages: StageMessages, members: readonly number[]): Views {
   const keyOf = (view: ClientView) => (view.leases ? view.ordinal : [view.request.split(' ')[0], view.result, view.fault].join());
   return mergeGroups(views, members, keyOf, (latest, group, count) => {
     const words = latest.request.split(' ');
@@ -16,7 +16,7 @@ export function mergeEqual(views: Views, messages: StageMessages, members?: read
 }
 
 /** Keeps the card of each member's latest request, and counts the other clients on it. */
-export function mergeAtMembers(views: Views, messages: StageMessages, members?: readonly number[]): Views {
+export function mergeAtMembers(views: Views, messages: StageMessages, members: readonly number[]): Views {
   return mergeGroups(
     views,
     members,
@@ -30,13 +30,13 @@ export function mergeAtMembers(views: Views, messages: StageMessages, members?: 
 
 function mergeGroups(
   views: Views,
-  members: readonly number[] | undefined,
+  members: readonly number[],
   keyOf: (view: ClientView) => unknown,
   merge: (latest: ClientView, group: Views, clients: number) => ClientView,
 ): Views {
   return views.flatMap((view) => {
     const group = views.filter((other) => other.member === view.member && keyOf(other) === keyOf(view));
-    if (group.length === 1 || view.member === 0 || members?.includes(view.member) === false) return view;
+    if (group.length === 1 || view.member === 0 || !members.includes(view.member)) return view;
     if (view !== group[0]) return [];
     const latest = group.reduce((a, b) => (b.id > a.id ? b : a));
     const clients = group.reduce((sum, { count = 1 }) => sum + count, 0);

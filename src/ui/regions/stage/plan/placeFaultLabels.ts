@@ -55,19 +55,20 @@ export function placeFaultLabels(
     }));
   return labels.flatMap(({ forms, link, held = [], isSetting }) => {
     const queues = held.flatMap((each) => queuePlace(layout, ...each, HOLD_POINT)).map((rect) => grow(rect, layout.glyph / 3));
-    const coversQueue = (rect: Rect) => Number(queues.some((queue) => rectsOverlap(rect, queue)));
+    const missesQueues = (rect: Rect) => !queues.some((queue) => rectsOverlap(rect, queue));
     const candidates = forms.flatMap((text) => {
-      if (link === undefined) return near(middle, text).sort((a, b) => coversQueue(a) - coversQueue(b));
+      // Many queues leave no room in the middle, and the places next to the ring belong to the cards.
+      if (link === undefined) return near(held.length > layout.members.length ? { x: 0, y: 0 } : middle, text);
       const size = sizeOf(text);
-      // Preferably clear of held messages, and then of the link's scissors and cut bars.
+      // Preferably clear of the link's scissors and cut bars.
       const coversScissors = (rect: Rect) => Number(distanceTo(rect, scissorsPosition(layout, ...link)) < 10);
       const onLink = FRACTIONS.map((fraction) => ({ ...rectAround(along(linkSegment(layout, ...link), fraction), size), text }));
       const isOwn = (other?: readonly number[]) => other?.every((member) => link.includes(member));
       // Beside its link, it must be nearer to no other, unless held messages show which one is meant.
-      const offLink = (isSetting ? [] : [0.8, -0.8])
+      const offLink = (isSetting ? [] : [0.8, -0.8, 1.8, -1.8])
         .flatMap((factor) => onLink.map((rect) => besideLink(rect, layout, link, factor)))
         .filter((rect) => held.some(isOwn) || isOwn(nearestLink(layout, centreOf(rect))));
-      return [...onLink, ...offLink].sort((a, b) => coversQueue(a) - coversQueue(b) || coversScissors(a) - coversScissors(b));
+      return [...onLink, ...offLink].sort((a, b) => coversScissors(a) - coversScissors(b));
     });
     // Messages would cover a label that lies on its link.
     const beside =
@@ -75,9 +76,9 @@ export function placeFaultLabels(
       link &&
       place({ candidates: [1, 1.5, 2].flatMap((factor) => candidates.map((rect) => besideLink(rect, layout, link, factor))) });
     // A label that has no room at its link names the link, or it would be taken for another's.
-    const placeNamed = ([a, b]: readonly [number, number]) =>
-      place({ candidates: near(scissorsPosition(layout, a, b), `n${a}–n${b}\n${forms[0]}`), isOpaque: true });
-    const placed = beside ?? place({ candidates, isOpaque: true }) ?? (link && !isSetting ? placeNamed(link) : undefined);
+    const named = () => (link && !isSetting ? near(scissorsPosition(layout, ...link), `n${link[0]}–n${link[1]}\n${forms[0]}`) : []);
+    const placeAmong = (rects: typeof candidates) => place({ candidates: rects.filter(missesQueues), isOpaque: true });
+    const placed = beside ?? placeAmong(candidates) ?? placeAmong(named());
     return placed === undefined ? [] : { ...placed, ...(isSetting && { isSetting }) };
   });
 }
