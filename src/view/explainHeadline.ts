@@ -12,6 +12,8 @@ import { mainCondition, otherCondition } from './explain/conditions.ts';
 import { explainChange } from './explain/explainChange.ts';
 import type { Explanation } from './explain/explanation.ts';
 import { situationOf } from './explain/leadership.ts';
+import { awaitsOtherMembers } from './explain/pendingNews.ts';
+import { steadyReason } from './explain/phaseReasons.ts';
 import { quorumReason } from './explain/quorumReason.ts';
 import type { Situation } from './explain/situation.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
@@ -32,20 +34,24 @@ export interface HeadlineOptions {
   readonly isWithheld?: boolean;
   /** No list of changes is drawn, so the small line may name another condition. */
   readonly standsAlone?: boolean;
+  /** The small line leaves out what would change before it could be read. */
+  readonly isPlaying?: boolean;
 }
 
-export function explain(frame: Frame, { exampleCalls = 0, isWithheld = false, standsAlone }: HeadlineOptions = {}): Explanation {
+export function explain(frame: Frame, options: HeadlineOptions = {}): Explanation {
+  const { exampleCalls = 0, isWithheld = false, standsAlone, isPlaying } = options;
   const situation = situationOf(frame, isWithheld);
   const { leadership } = situation;
   if (leadership.leaderStatus.type === 'splitBrain') return leadership;
   const { activity, why } = findingOf(situation, exampleCalls);
   const other = standsAlone ? otherCondition(situation, activity) : undefined;
-  return withUnsafeSwitches(frame, {
+  const explanation = {
     leaderStatus: leadership.leaderStatus,
     activity,
     owner: activity && ownerOf(frame, activity),
     why: other ?? why,
-  });
+  };
+  return withUnsafeSwitches(frame, isPlaying ? { ...explanation, why: steadyReason(explanation, situation) } : explanation);
 }
 
 /** Cached, because the headline and the key in question both need it. */
@@ -60,9 +66,11 @@ function chooseChange(situation: Situation, exampleCalls: number): Change | unde
   const { frame } = situation;
   const latestAction = frame.changeList.findLastIndex(({ type }) => type === 'action');
   let chosen: Change | undefined;
-  for (const change of frame.changeList.slice(Math.max(0, latestAction))) {
+  const recent = frame.changeList.slice(Math.max(0, latestAction));
+  for (const change of recent) {
     const { rank, isWithheld } = traitsOf(change);
     if (rank === 'none' || (isWithheld && situation.isWithheld) || !isNews(frame, change, exampleCalls)) continue;
+    if (awaitsOtherMembers(frame, change, recent)) continue;
     if (chosen === undefined || !keepsLine(chosen, change, situation)) chosen = change;
   }
   return chosen;

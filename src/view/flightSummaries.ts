@@ -52,7 +52,8 @@ const SUBJECTS: Readonly<Partial<Record<QuorumStatusData['type'], FlightTopic>>>
   read: 'read',
 };
 
-export function topicOf({ kind, carriesRead }: Flight): FlightTopic {
+export function topicOf({ kind, carriesRead, isRedundant }: Flight): FlightTopic {
+  if (isRedundant) return 'idle';
   return carriesRead ? 'read' : TOPICS[kind];
 }
 

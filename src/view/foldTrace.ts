@@ -25,6 +25,7 @@ import { flightOf, foldMessageFault, foldSend, isPlainHeartbeat, loseFlight, set
 import { beginLockCall, endLockCall, pauseLockSessions } from './fold/lockSessions.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
+import { foldOperations } from './fold/operations.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
 
 const SENT = { type: 'sent' } as const;
@@ -40,6 +41,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
   fold.position++;
   beforeRow(fold, row, context);
   foldState(fold, row, context);
+  foldOperations(fold, row, context);
   afterRow(fold, row, context);
 }
 

@@ -169,6 +169,8 @@ function refresh(frameBuilder: FrameBuilder): void {
     statuses: frameBuilder.recording.statuses,
     entryOfCall: frameBuilder.recording.entryOfCall,
     callIndex: recording.callIndex,
+    operations: fold.operations,
+    phaseTable: recording.phaseTable,
     initialStore: frameBuilder.recording.initialStore,
   };
 }

@@ -41,6 +41,7 @@ export {
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
 export * from './availability/index.ts';
 export { isCutOrHeal, networkEffectOf } from './changes/networkChanges.ts';
+export { phaseRowOf } from './choosePhaseRow.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
@@ -111,6 +112,7 @@ export { initialConfig } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
+export { lateAfter } from './frame/timing.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
@@ -119,7 +121,7 @@ export * from './inspect/index.ts';
 export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';
 export { keyInQuestion } from './keyInQuestion.ts';
 export { type KnownKeys, knownKeysAt, type WatchAction, withoutMarks } from './knownKeys.ts';
-export { largeLineOf } from './largeLine.ts';
+export { type HeadlineReader, type HeadlineWording, largeLineOf } from './largeLine.ts';
 export {
   entriesAt,
   followedRange,
@@ -131,6 +133,8 @@ export {
   startUpEnd,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
+export type { EntryTally, MajorityCounts, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
+export { explainVisit, middleOfPhase, type PhaseVisit, visitedRow } from './phases/visitPhase.ts';
 export {
   DB_FILE,
   DEFAULT_INITIAL_CLUSTER,

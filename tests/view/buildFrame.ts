@@ -102,6 +102,8 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     stores: [],
     statuses: [],
     entryOfCall: new Map(),
+    operations: [],
+    phaseTable: new Map(),
     callIndex: createRecording(1).callIndex,
     initialStore: { index: 0, values: new Map() },
     ...more,

@@ -8,7 +8,7 @@ export function statementOf(activity: ClusterActivity): string {
 
 /** The large line of a command that a fault or an election holds up. */
 export function waitingStatement(command: string): string {
-  return statementOf({ type: 'command', command, call: 1, phase: 'waits', completes: 'uncertain', claims: [] });
+  return statementOf({ type: 'command', command, call: 1, phase: 'asked', completes: 'uncertain', claims: [] });
 }
 
 /** Both lines of the headline. */

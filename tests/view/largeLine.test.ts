@@ -14,7 +14,7 @@ test('a line is not safe beyond the instant at which a request counts as waiting
   await run.advanceTo(start + SECOND);
   const waitsAt = run.frame().changeList.find(({ type }) => type === 'waits')?.at ?? expect.fail('the put waits');
   const builder = createFrameBuilder(run.recording(), ['n1', 'n2', 'n3', 'n4', 'n5']);
-  const lineAt = (time: number) => largeLineOf(builder, project(builder, time), 0, Infinity);
+  const lineAt = (time: number) => largeLineOf(builder, project(builder, time), { exampleCalls: 0, wording: () => [] }, Infinity);
 
   const before = lineAt(waitsAt - MILLISECOND);
   expect(lineAt(waitsAt + 1).key).not.toBe(before.key);

@@ -48,6 +48,7 @@ export { mystery } from './mystery.ts';
 export { network } from './network.ts';
 export { panels } from './panels.ts';
 export { persistence } from './persistence.ts';
+export { phases } from './phases.ts';
 export { practice } from './practice.ts';
 export { procedures } from './procedures.ts';
 export { progress } from './progress.ts';

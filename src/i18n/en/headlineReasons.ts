@@ -67,6 +67,14 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `Its ${term('no-op', 'blank')} entry commits all earlier ones. ${acks(reason, term)}`;
     case 'sent':
       return `The client has sent the request to ${reason.member}.`;
+    case 'timedOut':
+      return `${reason.member}’s election timer has run out, so it tries to become the leader.`;
+    case 'readAsked':
+      return `${reason.member} asks the leader which entries the read must include.`;
+    case 'readConfirmed':
+      return `The leader tells ${reason.member} which entries to apply before it reads its own store.`;
+    case 'applied':
+      return `${reason.member} has applied the committed entry, and has sent its response.`;
     case 'responded':
       return `${reason.member} has sent its response.`;
     case 'request':

@@ -83,7 +83,7 @@ export const stage = {
   earlierCalls: (count: number) => (count === 1 ? '1 earlier request' : `${count} earlier requests`),
   flights: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
-  callState: { open: 'waiting', ended: 'ended' },
+  callState: { open: 'waiting', inProgress: 'in progress', answered: 'reply on its way', ended: 'ended' },
   eventsBehind: (count: number) => `${plural(count, 'event')} behind`,
   lateEvents: (count: number) => `got ${plural(count, 'late event')}`,
   compareFailed: 'a compare was false',

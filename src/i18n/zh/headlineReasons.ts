@@ -64,6 +64,14 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `新 Leader 的${term(' no-op ', '空白')}条目提交时，之前的条目会一并提交。${acks(reason)}`;
     case 'sent':
       return `客户端已把请求发往 ${reason.member}。`;
+    case 'timedOut':
+      return `${reason.member} 的选举倒计时结束，开始竞选 Leader。`;
+    case 'readAsked':
+      return `${reason.member} 询问 Leader：这次读取必须包含哪些条目。`;
+    case 'readConfirmed':
+      return `Leader 告知 ${reason.member} 应先应用到哪个条目，再读取本地存储。`;
+    case 'applied':
+      return `${reason.member} 已应用这条已提交的条目，并发出了响应。`;
     case 'responded':
       return `${reason.member} 已发出响应。`;
     case 'request':

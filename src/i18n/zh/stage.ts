@@ -69,7 +69,7 @@ export const stage: typeof english = {
   earlierCalls: (count) => `更早的 ${count} 个请求`,
   flights: (count) => `${count} 条消息传输中`,
   call: (text, name, state) => `${text}，在 ${name}：${state}`,
-  callState: { open: '等待中', ended: '已结束' },
+  callState: { open: '等待中', inProgress: '进行中', answered: '响应返回中', ended: '已结束' },
   eventsBehind: (count) => `落后 ${count} 个事件`,
   lateEvents: (count) => `补收 ${count} 个事件`,
   compareFailed: '比较条件不成立',

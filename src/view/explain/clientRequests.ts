@@ -14,10 +14,12 @@ import {
   isActive,
   isCounted,
   type Model,
+  memberShortageOf,
   modelOf,
   ownConfig,
   prospectOfEntry,
   reaches,
+  reachesQuorum,
   servesImmediately,
 } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
@@ -26,18 +28,19 @@ import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { observedElection } from '../frame/lockContenders.ts';
+import { type RequestOperation, requestOperationOf } from '../frame/operations.ts';
 import { resultOf, typedCommandOf } from '../results/index.ts';
 import { callFateOf } from '../selectors/entryFate.ts';
 import { pendingWriteOutcomeOf, requestStateOf } from '../selectors/requestState.ts';
-import type { CommandPhase, Finding, Rationale } from './explanation.ts';
+import type { Finding, Rationale } from './explanation.ts';
 import { explainCommitDelay, explainObstacle } from './faults.ts';
 import { explainSyncing } from './machines.ts';
 import { explainTransfer } from './members.ts';
+import { isAboutPhase } from './phaseReasons.ts';
 import type { Situation } from './situation.ts';
 
 /** These commands make several requests, whose normal progress says nothing about the command. */
 const COMPOSITE_COMMAND = /^(?:endpoint|defrag|move-leader)/;
-const PROGRESS: readonly Rationale['type'][] = ['counting', 'readChecks', 'onMajority', 'responded'];
 
 /** Explains the open request of the command that began with the call `first`, unless it waits for other clients by design. */
 export function explainCommand(first: number, situation: Situation): Finding | undefined {
@@ -60,34 +63,39 @@ export function explainCommand(first: number, situation: Situation): Finding | u
   // The leader of a forced new cluster has no part in a request to the old one.
   const leaders = endpoint?.former === undefined ? activeLeaders(frame) : [];
   const leader = leaders.find(({ term }) => term === call.term) ?? leaders[0];
-  const [phase, why] = progressOf(situation, call, leader);
+  const operation = requestOperationOf(frame.operations, call.id);
+  const phase = call.answer === undefined ? (operation?.phase ?? 'asked') : 'answered';
+  const { why, waits = false } = progressOf(situation, call, operation, leader);
   const entry =
-    phase === 'replicating' && leader !== undefined && !isWithheld ? prospectOfEntry(model, leader, call.index) : undefined;
+    phase === 'replicating' && !waits && leader !== undefined && !isWithheld
+      ? prospectOfEntry(model, leader, call.index)
+      : undefined;
   const command = typedCommandOf(frame, call);
   const isComposite = COMPOSITE_COMMAND.test(command);
   const isHeldUp =
     call.answer === undefined &&
-    (situation.leader === undefined || (!isComposite && (phase === 'waits' || activeFaultsOf(frame).length > 0))) &&
+    (situation.leader === undefined || (!isComposite && (waits || activeFaultsOf(frame).length > 0))) &&
     // A renewal and a TTL go to the leader without Raft, and so have no state.
     (requestStateOf(frame, call) !== undefined || (command.startsWith('lease') && hasPassed(frame, call.arrivesAt + 1))) &&
     !(endpoint !== undefined && servesImmediately(model, endpoint, call.kind === 'get' ? 'read' : 'write')) &&
     (endpoint !== undefined || hasPassed(frame, call.begunAt + 1));
-  const isLost = phase === 'waits' && pendingWriteOutcomeOf(frame, call) === 'lost';
+  const isLost = waits && pendingWriteOutcomeOf(frame, call) === 'lost';
   const prospect =
     entry?.completes === 'no'
       ? entry
       : ({ completes: isHeldUp || isLost ? 'uncertain' : 'yes', claims: entry?.claims ?? [] } as const);
-  const isInner = why !== undefined && isComposite && (phase === 'asked' || PROGRESS.includes(why.type));
+  const isRoutine = why !== undefined && !waits && isAboutPhase(why);
   return {
     activity: {
       type: 'command',
       command,
       call: call.id,
       phase,
+      isStuck: prospect.completes === 'no' || (prospect.completes === 'uncertain' && !isRoutine),
       isLost: !isWithheld && requestStateOf(frame, call)?.type === 'lost',
       ...prospect,
     },
-    why: (isInner ? undefined : why) ?? { type: 'none' },
+    why: (isRoutine && isComposite ? undefined : why) ?? { type: 'none' },
   };
 }
 
@@ -101,46 +109,55 @@ function isAwaited(frame: Frame, call: CallFrame): boolean {
   return partOf === undefined ? !isAutomaticCall(frame, call) : partOf.step === 'enqueue' || partOf.step === 'release';
 }
 
-/** The reason is always about this request, because not every request needs what the cluster lacks. */
+/**
+ * The reason is always about this request, because not every request needs what the cluster lacks.
+ * With `waits`, no leader is working on the request.
+ */
 function progressOf(
   { frame, isWithheld }: Situation,
   call: CallFrame,
+  operation: RequestOperation | undefined,
   leader: MemberFrame | undefined,
-): readonly [CommandPhase, (Rationale | undefined)?] {
+): { readonly why?: Rationale | undefined; readonly waits?: true } {
   const endpoint = frame.members[call.member - 1];
   const isCommitted = call.index > 0 && callFateOf(frame, call) === 'committed';
-  if (call.answer !== undefined)
-    return [
-      'answered',
-      isCommitted && leader ? explainCommitted(frame, leader, call) : { type: 'responded', member: endpoint?.name ?? '' },
-    ];
-  if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return ['asked', { type: 'sent', member: endpoint.name }];
+  const member = endpoint?.name ?? '';
+  if (call.answer !== undefined) {
+    // A leader commits and responds in one instant, which is explained by the commit.
+    if (operation?.phase === 'answered' && hasPassed(frame, (operation.starts.committed ?? 0) + 1))
+      return { why: { type: 'applied', member } };
+    return { why: isCommitted && leader ? explainCommitted(frame, leader, call) : { type: 'responded', member } };
+  }
+  if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return { why: { type: 'sent', member } };
   const state = requestStateOf(frame, call, isWithheld);
-  if (leader === undefined) return ['waits', state && (explainSyncing(frame, [endpoint]) ?? { type: 'request', state })];
+  if (leader === undefined) return { waits: true, why: state && (explainSyncing(frame, [endpoint]) ?? { type: 'request', state }) };
   if (isCommitted && call.index <= leader.commitIndex) {
     const mayLearn = (model: Model) =>
       endpoint === undefined || endpoint.commitIndex >= call.index || delivers(model, 'MsgApp', leader, endpoint) !== 'no';
     const delay = explainSyncing(frame, [endpoint, leader]) ?? explainObstacle(frame, mayLearn);
-    return ['committed', delay ?? explainCommitted(frame, leader, call)];
+    return { why: delay ?? explainCommitted(frame, leader, call) };
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
     // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
-    if (call.term < leader.term) return ['waits', explainFirstEntry(frame, leader)];
-    return [
-      'replicating',
-      explainCommitDelay(frame, leader, call.index) ?? { type: 'counting', ...acksOf(frame, leader, call.index) },
-    ];
+    if (call.term < leader.term) return { waits: true, why: explainFirstEntry(frame, leader) };
+    const shortage = reachesQuorum(frame, leader) ? undefined : memberShortageOf(frame, leader);
+    const tooFew = shortage && ({ type: 'hearsNoQuorum', leader: leader.name, ...shortage, sinceQuorumContact: 0 } as const);
+    return {
+      why: explainCommitDelay(frame, leader, call.index) ?? tooFew ?? { type: 'counting', ...acksOf(frame, leader, call.index) },
+    };
   }
-  if (state === undefined) return ['waits'];
+  if (state === undefined) return { waits: true };
   if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
-    return ['asked', { type: 'request', state }];
-  if (state.type !== 'readIndex') return ['waits', { type: 'request', state }];
+    return { why: { type: 'request', state } };
+  if (state.type !== 'readIndex') return { waits: true, why: { type: 'request', state } };
   const isAsked =
     state.leader === leader.name && endpoint !== undefined && exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';
   const claims = isAsked ? claimConfirmation(modelOf(frame), leader) : [];
-  if (claims.length > 0) return ['confirmingRead', { type: 'readChecks', leader: leader.name, claims }];
+  if (claims.length > 0 && operation?.phase === 'asked') return { why: { type: 'readAsked', member } };
+  if (claims.length > 0 && operation?.phase === 'reading') return { why: { type: 'readConfirmed', member } };
+  if (claims.length > 0) return { why: { type: 'readChecks', leader: leader.name, claims } };
   const obstacle = endpoint && explainObstacle(frame, (model) => canServe(model, endpoint, 'read') !== 'no');
-  return ['confirmingRead', obstacle ?? { type: 'request', state }];
+  return { why: obstacle ?? { type: 'request', state } };
 }
 
 function explainCommitted(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {

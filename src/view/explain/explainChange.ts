@@ -23,6 +23,7 @@ import {
   explainTransfer,
 } from './members.ts';
 import { explainNetworkAction, explainPartialMajority, explainShapeWithoutMajority } from './network.ts';
+import { wonVotesOf } from './phaseReasons.ts';
 import { explainLock, explainResult, explainWatch } from './results.ts';
 import type { Situation } from './situation.ts';
 
@@ -94,8 +95,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       return change.only === undefined ? { activity } : explainPartialMajority(change.only, situation);
     case 'elected': {
       if (change.isFirst || change.leader !== leader?.name || change.term !== leader.term) return mainCondition(situation);
-      const votes = { type: 'wonVotes', leader: change.leader, voters: change.voters, members: change.electorate } as const;
-      return { activity, why: explainFirstEntry(frame, leader) ?? votes };
+      return { activity, why: explainFirstEntry(frame, leader) ?? wonVotesOf(change) };
     }
     case 'alarm':
       return change.alarm === undefined ? event() : explainAlarm(situation);

@@ -14,6 +14,7 @@ import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { NetworkShape } from '../frame/networkShape.ts';
+import type { CommandPhase } from '../frame/operations.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
@@ -46,9 +47,6 @@ export type LeaderStatus =
   /** No member can be elected. Without an obstacle, message or disk faults are the cause. */
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle | undefined; readonly claims: readonly Claim[] };
 
-/** The phase says how far a command's request has got. */
-export type CommandPhase = 'asked' | 'replicating' | 'confirmingRead' | 'committed' | 'answered' | 'waits';
-
 /** An activity is the data of one sentence about a change or a condition, in the large line, the list or Now. */
 export type ClusterActivity =
   | StatedChange
@@ -66,6 +64,8 @@ export type ClusterActivity =
       readonly command: string;
       readonly call: number;
       readonly phase: CommandPhase;
+      /** The request makes no progress in its phase. */
+      readonly isStuck?: boolean;
       readonly isLost?: boolean;
     } & Prospect)
   /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
@@ -142,7 +142,7 @@ export type Rationale =
   | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
   | SplitTally
   | { readonly type: 'firstEntry' | 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
-  | { readonly type: 'sent' | 'responded'; readonly member: string }
+  | { readonly type: 'sent' | 'responded' | 'applied' | 'timedOut' | 'readAsked' | 'readConfirmed'; readonly member: string }
   /** The request waits in this state. */
   | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }

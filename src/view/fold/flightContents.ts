@@ -14,6 +14,9 @@ export function withContents(fold: Fold, flight: Flight): Flight {
   const receiver = fold.members[to - 1];
   if (sender === undefined || receiver === undefined) return flight;
   if (kind === 'append') return { ...flight, entryTerm: leaderEntryTerm(sender, flight) };
+  const progress = receiver.progress[from - 1];
+  if (kind === 'ack' && flight.term === receiver.term && progress?.state === 'replicate' && progress.match >= index)
+    return { ...flight, isRedundant: true };
   if (kind === 'reject') {
     const entryTerm = logTerm(sender.log, index);
     if (entryTerm !== leaderEntryTerm(receiver, flight)) return { ...flight, entryTerm };
@@ -22,10 +25,20 @@ export function withContents(fold: Fold, flight: Flight): Flight {
   }
   if (kind !== 'commit' && kind !== 'voteRefused' && kind !== 'preVoteRefused') return flight;
   fold.justSent = [...(fold.justSent ?? []).filter(({ sentAt }) => sentAt === flight.sentAt), flight];
-  if (kind === 'commit') return { ...flight, commitIndex: sender.commitIndex };
+  if (kind === 'commit')
+    return { ...flight, commitIndex: sender.commitIndex, isRedundant: bringsNothing(fold, flight, sender, receiver) };
   const oldest = sender.unsentRefusals?.find(({ candidate }) => candidate === to);
   sender.unsentRefusals = sender.unsentRefusals?.filter((each) => each !== oldest);
   return { ...flight, refusal: oldest?.refusal };
+}
+
+/** Whether an append without entries neither raises the follower's commit index nor finds a gap in its log. */
+function bringsNothing({ flights }: Fold, { to, term, index }: Flight, leader: FoldedMember, follower: FoldedMember): boolean {
+  if (leader.commitIndex > follower.commitIndex || leader.progress[to - 1]?.state !== 'replicate') return false;
+  if (logTerm(follower.log, index) === term) return true;
+  for (const each of flights.values())
+    if (each.kind === 'append' && each.to === to && each.index === index) return each.lostAt === undefined;
+  return false;
 }
 
 /**
@@ -44,7 +57,7 @@ function sentBefore(fold: Fold, { a: sender, time }: Row): readonly Flight[] {
 
 export function attachCommitIndex(fold: Fold, row: Row): void {
   for (const flight of sentBefore(fold, row))
-    if (flight.kind === 'commit') fold.flights.set(flight.id, { ...flight, commitIndex: row.index });
+    if (flight.kind === 'commit') fold.flights.set(flight.id, { ...flight, commitIndex: row.index, isRedundant: false });
 }
 
 /** Adds the reason to its response, or queues it until that is sent. */

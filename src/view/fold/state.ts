@@ -18,6 +18,7 @@ import type {
 import type { LockSession } from '../frame/lockContenders.ts';
 import type { CommittedLoss, NewCluster, TextVersion } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
+import type { PhaseTable, TrackedOperation } from '../frame/operations.ts';
 import { initialConfig } from '../frame/quorum.ts';
 import type { AppliedNotes } from './appliedNotes.ts';
 import { type ChangeState, cloneChangeState, createChangeState } from './changeState.ts';
@@ -109,6 +110,7 @@ export interface Fold {
   leadershipChangedAt?: number;
   lastFault?: Frame['lastFault'];
   lockSessions: readonly LockSession[];
+  operations: readonly TrackedOperation[];
   /** By client: the TTL of its latest lease grant, µs. */
   requestedTtls?: Readonly<Partial<Record<number, number>>>;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
@@ -125,6 +127,8 @@ export interface Fold {
 /** Data that the fold looks up besides the rows. */
 export interface FoldContext extends Pick<Frame, 'timing' | 'environment' | 'unsafe' | 'statuses'> {
   readonly notes: AppliedNotes;
+  /** The fold writes this table. A fold that is never rewound needs none. */
+  readonly phaseTable?: PhaseTable;
   readonly actions: Pick<ReadonlyMap<number, Action>, 'get'>;
   /** As `Histories.texts`. A generation that is missing reads the first. */
   readonly textVersions: readonly (readonly TextVersion[])[];
@@ -193,6 +197,7 @@ export function createFold(members: number): Fold {
     losses: [],
     internalWrites: [],
     lockSessions: [],
+    operations: [],
     led: { term: 0, member: 0 },
     changeState: createChangeState(members),
     revision: 0,

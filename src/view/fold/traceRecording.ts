@@ -18,6 +18,7 @@ import type { CallIndex } from '../frame/callIndex.ts';
 import { isAlarm } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
 import type { EntryText, TextVersion } from '../frame/logTypes.ts';
+import type { PhaseTable } from '../frame/operations.ts';
 import { type AppliedNotes, addAppliedNotes, createAppliedNotes } from './appliedNotes.ts';
 import { createCallIndex, indexCalls, LOGGED_ROW_KINDS, logCalls } from './callLog.ts';
 import { addToTables, createHistories, TABLE_ROW_KINDS } from './logTables.ts';
@@ -50,6 +51,7 @@ export interface Recording extends RowStore {
   /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
   readonly callIndex: CallIndex;
+  readonly phaseTable: PhaseTable;
   /** By call, in time order. Absent for the events before a checkpoint. */
   readonly watches: Map<number, WatchResult[]>;
 }
@@ -80,6 +82,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     statuses: [],
     entryOfCall: new Map(),
     callIndex: createCallIndex(tables),
+    phaseTable: new Map(),
     watches: new Map(),
   };
 }

@@ -4,7 +4,6 @@
  */
 
 import type { Chunks } from '../../base/index.ts';
-import type { WatchRequest } from '../../engine/server/index.ts';
 import type {
   ChangeNote,
   InitialStore,
@@ -14,17 +13,19 @@ import type {
   StoreNote,
   UnsafeSwitch,
 } from '../../sim/index.ts';
+import type { CallFrame } from './callFrame.ts';
 import type { CallIndex } from './callIndex.ts';
-import type { CallPhase } from './callPhase.ts';
-import type { Change, ClusterFacts, LeaseTimer, WatchProgress } from './changeTypes.ts';
+import type { Change, ClusterFacts, LeaseTimer } from './changeTypes.ts';
+import type { ConfigFrame } from './configFrame.ts';
 import type { ActionDescription, ActiveFaults, PartitionOrigin } from './faultTypes.ts';
 import type { FlightCourse } from './flightProgress.ts';
-import type { LockContender, LockSession, LockStep } from './lockContenders.ts';
+import type { LockSession } from './lockContenders.ts';
 import type { CommittedLoss, EntryText, NewCluster } from './logTypes.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
+import type { PhaseTable, TrackedOperation } from './operations.ts';
 import type { Environment, RaftTiming } from './timing.ts';
 
-export type { Environment, RaftTiming };
+export type { CallFrame, ConfigFrame, Environment, RaftTiming };
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -203,58 +204,12 @@ export interface Flight {
   readonly commitIndex?: number;
   /** Rejected votes and pre-votes: the reason. */
   readonly refusal?: Refusal | undefined;
+  /** An ack or an empty append tells its receiver nothing new, so it decides nothing. */
+  readonly isRedundant?: boolean;
   /** The last thing that a user's fault did to it. */
   readonly fault?: MessageFaultEffect;
   /** Set once its arrival has changed. Read it with `progressOf`. */
   readonly course?: FlightCourse;
-}
-
-/** One call of a client, to the member and back. */
-export interface CallFrame {
-  /** Unique in a run. */
-  readonly id: number;
-  /** Client ordinal, 1-based. */
-  readonly client: number;
-  /** Ordinal of the member that it was sent to. */
-  readonly member: number;
-  /** 'txn' is a transaction that goes through the log; a read-only one is 'other'. */
-  readonly kind: 'put' | 'get' | 'delete' | 'txn' | 'compaction' | 'watch' | 'memberList' | 'other';
-  /** For kinds 'txn', 'compaction' and 'other': the command's text. */
-  readonly key: string;
-  readonly value: string;
-  /** See `callFlags`. */
-  readonly flags?: readonly string[];
-  /** Set if it requests a membership change or a leadership transfer. */
-  readonly changes?: 'members' | 'leader';
-  /** Set if a `lock` or `elect` command made it. */
-  readonly partOf?: { readonly contender: LockContender; readonly step: LockStep };
-  /** The `lock` or `elect` command that its text names, even if that has no contender. */
-  readonly command?: string;
-  /** The name of any other command that makes it, if that is not the request's own: `endpoint health` for its get. */
-  readonly typed?: string;
-  /** The call is a keep-alive of `lock` or `elect`, or a lookup that the page makes for itself. It gets no label. */
-  readonly isBackground?: boolean;
-  /** When the client started the call; `sentAt` is that of the latest attempt. */
-  readonly begunAt: number;
-  readonly sentAt: number;
-  /** When the request reaches the member. */
-  readonly arrivesAt: number;
-  /** The response, once it has been sent. For a watch, the latest event. A txn whose compare failed is still `ok`. */
-  readonly answer:
-    | { readonly sentAt: number; readonly arrivesAt: number; readonly ok: boolean; readonly isCompareFailed?: boolean }
-    | undefined;
-  readonly phase: CallPhase;
-  /** The watch request, if this call is a watch that is not part of another command. */
-  readonly watched?: WatchRequest | undefined;
-  readonly watch?: WatchProgress;
-  /** Index and term of its log entry; 0 if it has none (yet). */
-  readonly index: number;
-  readonly term: number;
-  /** An ended call stays in the frame for a moment after `endedAt`. */
-  readonly state: 'open' | 'ok' | 'error' | 'timeout' | 'canceled';
-  readonly endedAt: number;
-  /** When the client times out; 0 = never. */
-  readonly deadline: number;
 }
 
 /** A committed entry that etcd proposed by itself: the revocation of an expired lease, or an automatic compaction. */
@@ -262,23 +217,6 @@ export interface InternalWrite {
   readonly entry: EntryText;
   /** When it was committed. */
   readonly at: number;
-}
-
-/** A configuration. Lists hold ordinals, ascending. Raft §6. */
-export interface ConfigFrame {
-  /** Index of the entry that created it; 0 = the initial configuration. */
-  readonly index: number;
-  readonly voters: readonly number[];
-  /** The old voters during joint consensus, when both halves must agree. Empty otherwise. */
-  readonly votersOutgoing: readonly number[];
-  readonly learners: readonly number[];
-  /** Outgoing voters that will be learners. */
-  readonly learnersNext: readonly number[];
-  /** Number of voters whose peer URL matches no slot. They still count towards the quorum. */
-  readonly unplacedVoters: number;
-  readonly unplacedOutgoing: number;
-  /** The unsafe switch `half-is-quorum` is on. */
-  readonly isHalfQuorum?: true;
 }
 
 /** A set of members that can reach each other, directly or through others. */
@@ -385,6 +323,10 @@ export interface Frame {
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
   /** Read with `resultOf`. Grows; shared by all frames. */
   readonly callIndex: CallIndex;
+  /** The open and latest requests, and each member's latest campaign, in the order of their latest changes. */
+  readonly operations: readonly TrackedOperation[];
+  /** Grows; shared by all frames. */
+  readonly phaseTable: PhaseTable;
   /** The members' initial store: empty, unless they were restored from a snapshot. */
   readonly initialStore: InitialStore;
 }

@@ -42,13 +42,6 @@ function statusUnder(frame: Frame, leader: MemberFrame): QuorumStatusData | unde
   );
 }
 
-/** The count of an open election or of the next entry to commit, which is the last row of the list of changes. */
-export function openTallyOf(frame: Frame): QuorumStatusData | undefined {
-  if (oldClusterLeader(frame) !== undefined || safetyBreachOf(frame) !== undefined) return undefined;
-  const leader = leaderWithQuorum(frame);
-  return openElection(frame) ?? (leader && nextCommitStatus(frame, leader));
-}
-
 function openElection(frame: Frame): QuorumStatusData | undefined {
   return electionObstacleOf(frame)?.claims.length ? undefined : (splitVoteStatus(frame) ?? electionStatus(frame));
 }

@@ -11,6 +11,10 @@ import { autoSpeedOf, type SpeedMode, speedModeOf, type Waits } from './speedMod
 export interface LargeLine {
   /** Two lines have the same key if they state the same facts. */
   readonly key: string;
+  /** The longer of the headline's two lines takes this much real time to read. */
+  readonly readingMs: number;
+  /** The operation in the row of phases was decided at this virtual time. */
+  readonly decidedAt: SimTime | undefined;
   /** This is the virtual time of the next known event that could replace the line. */
   readonly safeUntil: number;
   /** Whether a leader is running. Its next heartbeat could change the line but is not in `safeUntil`, so playback stays slow. */
@@ -42,6 +46,9 @@ export interface SpeedChoice {
   readonly lineKey: string | undefined;
   /** The large line with that key must stay for this much more real time. */
   readonly readingMs: number;
+  /** The clock rests at the decision of this virtual time for this much more real time. */
+  readonly decidedAt: SimTime | undefined;
+  readonly restMs: number;
   /** A leader has been cut off for this much real time. Typing counts too, because the time is meant for entering a write. */
   readonly cutOffMs: number;
   /** Until this time, a leader that was cut off may fail its quorum check, even if its links have been healed. */
@@ -50,8 +57,10 @@ export interface SpeedChoice {
   readonly hasFollowUp: boolean;
 }
 
-/** A new large line stays for 1.5 s of reading, plus the time to render it. */
-const READING_MS = 1_550;
+/** A new headline stays for its reading time, plus this time to render it. */
+const RENDER_MS = 50;
+/** The clock rests for this long at a commit or a winning vote. */
+const REST_MS = 500;
 /** This is the time constant of the acceleration, on a logarithmic scale of speed. */
 const EASE_MS = 350;
 /** Easing snaps to the target speed above this fraction of it. */
@@ -71,6 +80,8 @@ export function initialChoice(factor: number): SpeedChoice {
     mode: undefined,
     lineKey: undefined,
     readingMs: 0,
+    decidedAt: undefined,
+    restMs: 0,
     cutOffMs: 0,
     mayStepDownUntil: undefined,
     hasFollowUp: false,
@@ -96,12 +107,16 @@ export function chooseSpeed(previous: SpeedChoice, inputs: SpeedInputs): SpeedCh
   const readingMs = readingTimeOf(previous, line, mode);
   const readingLimit = readingLimitOf(inputs, readingMs, isImminent);
 
-  const factor = inputs.isTyping ? 0 : Math.min(accelerated, readingLimit);
+  const restMs = isAtNewDecision(previous, inputs, mode) ? REST_MS : Math.max(0, previous.restMs - elapsedMs);
+
+  const factor = inputs.isTyping || restMs > 0 ? 0 : Math.min(accelerated, readingLimit);
   return {
     factor,
     mode,
     lineKey: line?.key,
     readingMs: Math.max(0, readingMs - elapsedMs),
+    decidedAt: line?.decidedAt,
+    restMs,
     cutOffMs,
     mayStepDownUntil,
     hasFollowUp: previous.hasFollowUp && factor * elapsedMs === 0,
@@ -115,6 +130,7 @@ export function choiceAfterAction(choice: SpeedChoice, timing: RaftTiming, isFol
     factor: Math.min(choice.factor, autoSpeedOf('decide', timing)),
     // Only the user's own action ends the reading time.
     readingMs: isFollowUp ? choice.readingMs : 0,
+    restMs: isFollowUp ? choice.restMs : 0,
     hasFollowUp: isFollowUp,
   };
 }
@@ -140,10 +156,16 @@ function accelerate(factor: number, target: number, mode: SpeedMode, { frame, li
   return awaitsCommit ? eased : target;
 }
 
+/** A decision that playback finds later, as after a jump, gets no rest. */
+function isAtNewDecision(previous: SpeedChoice, { frame, line }: SpeedInputs, mode: SpeedMode): boolean {
+  if (line?.decidedAt === undefined || line.decidedAt === previous.decidedAt || mode === 'script') return false;
+  return frame.time - line.decidedAt < frame.timing.slowestStep;
+}
+
 /** Returns the real time for which the large line must stay, counted from the start of this animation frame. */
 function readingTimeOf(previous: SpeedChoice, line: LargeLine | undefined, mode: SpeedMode): number {
   if (line === undefined || mode === 'script' || mode === 'countdown') return 0;
-  return isNewLine(previous, line) ? READING_MS : previous.readingMs;
+  return isNewLine(previous, line) ? line.readingMs + RENDER_MS : previous.readingMs;
 }
 
 /**

@@ -176,7 +176,7 @@ function isDecisive(frame: Frame, flight: Flight): boolean {
     case 'other':
       return false;
     default:
-      return true;
+      return !flight.isRedundant;
   }
 }
 

@@ -3,6 +3,7 @@
 import { actionRef, isFault, type JournalEntry } from '../../sim/index.ts';
 import { activeLeaders, firstTimer, isActive, isCounted, leaderWithQuorum } from '../availability/index.ts';
 import type { ClusterActivity, Explanation, Rationale } from '../explain/explanation.ts';
+import { isAboutPhase } from '../explain/phaseReasons.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -52,9 +53,9 @@ const quorum: Topic = ({ namedLeader }) => namedLeader && { type: 'quorum', memb
 const request: Topic = ({ frame, activity, why }) => {
   if (activity?.type !== 'command') return undefined;
   const call = frame.calls.find(({ id }) => id === activity.call);
-  const isOnItsWay = activity.phase === 'asked' && (why.type === 'sent' || why.type === 'request');
+  const isOnItsWay = activity.phase === 'asked' && !activity.isStuck && isAboutPhase(why);
   // These lines already say all that is known of the request.
-  if (call === undefined || isOnItsWay || why.type === 'readChecks') return undefined;
+  if (call === undefined || isOnItsWay || why.type === 'readChecks' || why.type === 'readConfirmed') return undefined;
   const { id, term, index } = call;
   const entry: WhySubject[] = index > 0 ? [{ type: 'entry', term, index }] : [];
   if (activity.phase === 'answered') return [{ type: 'response', call: id }, ...entry];

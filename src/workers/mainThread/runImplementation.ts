@@ -343,7 +343,7 @@ export function openPageRun(
       const hasExamples = setup.exampleCalls > 0 && plannedEntries(setup, recording.live, actions.hasActed()).length > 0;
       if (isTyping && playing && phase === 'ready' && hasExamples) actions.cancelExamples();
     },
-    setHasTask: speedInputs.setHasTask,
+    ...speedInputs.runMethods,
     act: (action) => perform([action], 'script'),
     actAll: (all, actor = 'script') => perform(all, actor),
     actorOf: actions.actorOf,

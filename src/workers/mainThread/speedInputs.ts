@@ -3,7 +3,7 @@
  * leases. It never changes the clock.
  */
 import type { Action, Callers, SimTime, StopAt } from '../../sim/index.ts';
-import { type Frame, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
+import { type Frame, type HeadlineReader, largeLineOf, type PastLease, type Waits } from '../../view/index.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import type { Clock, ClockInputs } from './playbackClock.ts';
 import type { Run } from './runInterface.ts';
@@ -16,7 +16,8 @@ interface Dependencies extends Pick<Run, 'query' | 'hasActed'> {
   readonly callers: Callers;
 }
 
-interface SpeedInputReader extends Pick<Run, 'setHasTask'> {
+interface SpeedInputReader {
+  readonly runMethods: Pick<Run, 'setHasTask' | 'setHeadlineWording' | 'isAutomaticCall'>;
   /** Call this once per animation frame. */
   read(): ClockInputs;
   /** Whether a program has sent this by itself, so that it neither brakes nor ends the user's typing. */
@@ -31,6 +32,7 @@ interface SpeedInputReader extends Pick<Run, 'setHasTask'> {
 export function createSpeedInputReader({ setup, clock, trace, callers, query, hasActed }: Dependencies): SpeedInputReader {
   const { state } = trace.publisher;
   let hasTask = false;
+  let reader: HeadlineReader = { exampleCalls: setup.exampleCalls, wording: () => [] };
   let leases: readonly PastLease[] = [];
   let queriedRevision: number | undefined;
   let isQuerying = false;
@@ -81,7 +83,7 @@ export function createSpeedInputReader({ setup, clock, trace, callers, query, ha
       const { frame } = trace.frameBuilder;
       const discrete = trace.publisher.reuse(frame);
       const nextWake = callers.nextWake(trace.recording.live);
-      const line = followsHeadline(frame) ? largeLineOf(trace.frameBuilder, discrete, setup.exampleCalls, nextWake) : undefined;
+      const line = followsHeadline(frame) ? largeLineOf(trace.frameBuilder, discrete, reader, nextWake) : undefined;
       const hasStopAhead = Number.isFinite(trace.nextStop(trace.playhead()));
       return { frame, discrete, line, hasStopAhead, waits: readWaits() };
     },
@@ -96,8 +98,14 @@ export function createSpeedInputReader({ setup, clock, trace, callers, query, ha
       if (mode === 'countdown' && leases.some(({ endsAt }) => endsAt <= goal)) return 'decision';
       return undefined;
     },
-    setHasTask(value) {
-      hasTask = value;
+    runMethods: {
+      isAutomaticCall: (call) => callers.activity().automaticCalls.has(call),
+      setHeadlineWording(wording) {
+        reader = { ...reader, wording };
+      },
+      setHasTask(value) {
+        hasTask = value;
+      },
     },
   };
 }

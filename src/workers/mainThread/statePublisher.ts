@@ -18,6 +18,8 @@ interface Throttle {
 const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, maxPauseMs: 500 };
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
 const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
+/** In slow motion, a change need not wait for the interval, because the log and the members must keep up with the messages. */
+const SLOW_MOTION = { maxSpeed: 1 / 10, maxFlights: 80, minIntervalMs: 60, renderTimeMultiple: 2 };
 /** The run is busy after this many consecutive ticks with a change. */
 const BUSY_TICK_COUNT = 12;
 /** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */
@@ -68,6 +70,7 @@ export function createStatePublisher(
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
   let intervalMs = 0;
+  let renderMs = 0;
   let isFirstFrameAfterTick = false;
   /** Consecutive ticks with a change. */
   let changedTickCount = 0;
@@ -87,6 +90,10 @@ export function createStatePublisher(
 
   function isChange({ frame, revision }: ReturnType<typeof current>): boolean {
     return revision !== state.revision || !isValidAt(discrete, frame) || (frame !== published && !hasSameState(discrete, frame));
+  }
+
+  function isSlowMotion({ faults, flights }: Frame): boolean {
+    return state.factor <= SLOW_MOTION.maxSpeed && faults.workload === undefined && flights.length <= SLOW_MOTION.maxFlights;
   }
 
   function publishNow(changes: Partial<RunState>): void {
@@ -145,19 +152,22 @@ export function createStatePublisher(
       if (isFirstFrameAfterTick) {
         const { minIntervalMs, renderTimeMultiple, maxPauseMs } =
           changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE;
-        const renderMs = nowMs - lastTickMs;
+        renderMs = nowMs - lastTickMs;
         intervalMs = Math.max(minIntervalMs, Math.min(renderMs + maxPauseMs, renderTimeMultiple * renderMs));
       }
       isFirstFrameAfterTick = false;
       const inputWaitMs = hasInput && intervalMs > MAX_INPUT_WAIT_MS ? MAX_INPUT_WAIT_MS : 0;
-      if (state.playing && nowMs - lastTickMs < intervalMs + inputWaitMs) return;
+      const latest = current(state);
+      const isSlow = isSlowMotion(latest.frame);
+      const earlyMs = Math.max(SLOW_MOTION.minIntervalMs, SLOW_MOTION.renderTimeMultiple * renderMs);
+      const waitMs = isSlow && latest.revision !== state.revision ? Math.min(earlyMs, intervalMs) : intervalMs;
+      if (state.playing && nowMs - lastTickMs < waitMs + inputWaitMs) return;
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
-      const latest = current(state);
       timed = latest.frame;
       const hasChanged = isChange(latest);
-      changedTickCount = hasChanged ? changedTickCount + 1 : 0;
+      changedTickCount = hasChanged && !isSlow ? changedTickCount + 1 : 0;
       if (hasChanged) publishNow({});
     },
     tickCount: () => ticks,

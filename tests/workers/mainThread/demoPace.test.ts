@@ -1,21 +1,26 @@
 // @vitest-environment happy-dom
 /**
- * The real time that the demos take at the automatic speed, and for which each large line stays. A fake clock drives the playback.
+ * The real time that the demos take at the automatic speed, and for which each text stays. A fake clock drives the playback.
  *
  * @module-tag long
  */
 import { describe, expect, it, vi } from 'vitest';
-import { ENGLISH, formatHeadline } from '../../../src/i18n/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
 import { freshScenario, MILLISECOND, SECOND } from '../../../src/sim/index.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
+import { describeCallState } from '../../../src/ui/core/format/describeCall.ts';
 import type { PromptHandle } from '../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
-import { explain, highestTermLeader } from '../../../src/view/index.ts';
+import { DEFAULT_DRAWN } from '../../../src/ui/core/views/drawnParts.ts';
+import { wordLines } from '../../../src/ui/regions/headline/useStatus.ts';
+import { type Explanation, explain, highestTermLeader } from '../../../src/view/index.ts';
 import { IS_EXHAUSTIVE } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { consolesOf } from '../../ui/learn/tutorial/inlineApp.ts';
 
 const FRAME_MS = 40;
+
+const readingMsOf = (line: string) => Math.min(3_000, Math.max(1_500, 200 * line.split(/\s+/).length));
 
 /** The seed also decides how long after the leader's last quorum check the user acts. */
 function open(seed: number) {
@@ -35,27 +40,40 @@ function open(seed: number) {
   const times: { elected?: number; steppedDown?: number } = {};
   const shortLines: string[] = [];
   let nowMs = 0;
-  let line = '';
-  let since = -Infinity;
+  const shown: Record<string, { text: string; since: number }> = {};
+  const largeLines: string[] = [];
+  const wording = (explanation: Explanation) => wordLines(ENGLISH, DEFAULT_DRAWN, explanation);
+  run.setHeadlineWording(wording);
   run.play();
+
+  /** A changed number makes no new text. */
+  function observe(place: string, words: string, neededMs: (text: string) => number) {
+    const text = words.replace(/\b\d[\d.]*/g, '#');
+    const last = shown[place];
+    if (text === last?.text) return;
+    if (last?.text && nowMs - last.since < neededMs(last.text))
+      shortLines.push(`${nowMs - last.since} ms: ${last.text} -> ${text}`);
+    shown[place] = { text, since: last === undefined ? -Infinity : nowMs };
+    if (place === 'large') largeLines.push(words);
+  }
 
   /**
    * Call it right after the user has acted, which may replace the line at once. It returns the real seconds since the first action.
    */
   async function playUntil(isDone: () => unknown): Promise<number> {
-    since = -Infinity;
+    for (const each of Object.values(shown)) each.since = -Infinity;
     while (!isDone()) {
       while (consoles.getState().tabs.some(({ client }) => consoles.getState().shell(client)?.isBusy()))
         await new Promise(setImmediate);
       nowMs += FRAME_MS;
-      if (nowMs > 90_000) throw new Error(`stuck at "${line}"`);
+      if (nowMs > 90_000) throw new Error(`stuck at "${largeLines.at(-1)}"`);
       run.animate(nowMs);
-      const { statement } = formatHeadline(ENGLISH, explain(run.frame()));
-      if (statement !== line) {
-        if (nowMs - since < 1_500) shortLines.push(`${nowMs - since} ms: ${line} -> ${statement}`);
-        since = line === '' ? since : nowMs;
-        line = statement;
-      }
+      const frame = run.frame();
+      const [large, small] = wording(explain(frame, { isPlaying: true }));
+      observe('large', large, readingMsOf);
+      observe('small', small, readingMsOf);
+      const put = frame.calls.findLast(({ kind }) => kind === 'put');
+      if (put) observe(`card ${put.id}`, describeCallState(frame, put, ENGLISH, false, DEFAULT_DRAWN, true), () => 1_000);
       if ((leader()?.ordinal ?? old) !== old) times.elected ??= nowMs / 1000;
       if (run.frame().members[old - 1]?.role !== 'leader') times.steppedDown ??= nowMs / 1000;
     }
@@ -64,7 +82,7 @@ function open(seed: number) {
   const playOn = (end = nowMs + 12_000) => playUntil(() => nowMs >= end);
   const hasCall = (state: string) => run.frame().calls.some((call) => call.state === state);
   const splitVotes = () => (leader()?.term ?? 0) - term - 1;
-  return { ...app, run, consoles, old, times, shortLines, playUntil, playOn, hasCall, splitVotes };
+  return { ...app, run, consoles, old, times, shortLines, largeLines, playUntil, playOn, hasCall, splitVotes };
 }
 
 // The limits were measured on these 50 seeds, and other elections can take longer, so PROPERTY_SEED does not apply. The sample is
@@ -72,13 +90,18 @@ function open(seed: number) {
 const SEEDS = IS_EXHAUSTIVE ? Array.from({ length: 50 }, (_, i) => i + 1) : [1, 8, 15, 28, 37, 45];
 
 describe.each(SEEDS)('seed %i', (seed) => {
-  it('Partition', async () => {
-    const { actions, times, shortLines, playUntil, splitVotes } = open(seed);
+  it('Partition and Heal', async () => {
+    const { actions, times, shortLines, largeLines, playUntil, playOn, splitVotes } = open(seed);
     actions.partition();
     await playUntil(() => times.elected && times.steppedDown);
-    expect(splitVotes() > 0 ? 0 : times.elected).toBeLessThanOrEqual(12);
+    expect(splitVotes() > 0 ? 0 : times.elected).toBeLessThanOrEqual(13);
     expect(times.steppedDown).toBeGreaterThanOrEqual(6);
-    expect(times.steppedDown).toBeLessThanOrEqual(16);
+    expect(times.steppedDown).toBeLessThanOrEqual(17);
+    await playOn(25_000);
+    largeLines.length = 0;
+    actions.healAll();
+    await playOn();
+    expect(largeLines.slice(3), largeLines.join(' ')).toEqual([]);
     expect(shortLines).toEqual([]);
   });
 
@@ -88,7 +111,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     await playOn(1_000);
     actions.putNext();
     // Each further election plays in slow motion, and the limit has room for only one.
-    expect(await playUntil(() => hasCall('timeout'))).toBeLessThanOrEqual(splitVotes() > 1 ? 27 : 22);
+    expect(await playUntil(() => hasCall('timeout'))).toBeLessThanOrEqual(splitVotes() > 1 ? 28 : 23);
     actions.healAll();
     await playOn();
     expect(shortLines).toEqual([]);
@@ -99,10 +122,10 @@ describe.each(SEEDS)('seed %i', (seed) => {
     const { actions, old, times, shortLines, playUntil, hasCall, splitVotes } = open(seed);
     actions.putNext();
     const stored = await playUntil(() => hasCall('ok'));
-    expect(stored).toBeLessThanOrEqual(4);
+    expect(stored).toBeLessThanOrEqual(3.5);
     actions.stop(old);
     const elected = await playUntil(() => times.elected);
-    expect(splitVotes() > 0 ? 0 : elected - stored).toBeLessThanOrEqual(6);
+    expect(splitVotes() > 0 ? 0 : elected - stored).toBeLessThanOrEqual(7);
     expect(shortLines).toEqual([]);
   });
 

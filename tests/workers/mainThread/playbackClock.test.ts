@@ -47,7 +47,7 @@ const flight = {
 } as const;
 const withMessage: Frame = { ...waiting, flights: [flight] };
 
-const lineOf = (key: string, safeUntil = Infinity) => ({ key, safeUntil, hasLeader: true });
+const lineOf = (key: string, safeUntil = Infinity) => ({ key, safeUntil, hasLeader: true, readingMs: 1_500, decidedAt: undefined });
 const inputsOf = (frame: Frame, line?: ReturnType<typeof lineOf>) => ({
   frame,
   discrete: frame,

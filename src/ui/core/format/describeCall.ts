@@ -1,6 +1,6 @@
 /** The words for a call at a frame: its result, or where it waits. */
 import { formatResult, type Messages, type ResultTexts, resultNames } from '../../../i18n/index.ts';
-import { asSeenByClient, type CallFrame, type Frame, requestStateOf, resultOf } from '../../../view/index.ts';
+import { asSeenByClient, type CallFrame, type Frame, hasPassed, lateAfter, requestStateOf, resultOf } from '../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../views/drawnParts.ts';
 
 /** @param hidesOutcomes leaves out what the client cannot know, except who holds a lock, which the Store shows too */
@@ -16,6 +16,7 @@ export function describeCallState(
   messages: Messages,
   hidesOutcomes = false,
   drawn: Drawn = DEFAULT_DRAWN,
+  isPlaying = false,
 ): string {
   const { stage } = messages;
   const result = describeResult(frame, call.id, messages, hidesOutcomes);
@@ -30,6 +31,9 @@ export function describeCallState(
   if (!isWaiting) return result?.short ?? stage.callState.ended;
   const isWatching = call.kind === 'watch' && !call.watch?.isBroken && frame.members[call.member - 1]?.health === 'up';
   if (isWatching) return stage.watching;
+  // Until a request is late, its states pass too quickly to be read.
+  if (isPlaying && !hasPassed(frame, call.begunAt + lateAfter(frame.timing))) return stage.callState.inProgress;
+  if (call.answer !== undefined && call.kind !== 'watch' && !hidesOutcomes && drawn.quickActions) return stage.callState.answered;
   return (!hidesOutcomes && describeWait(frame, call, messages, drawn)) || stage.callState.open;
 }
 

@@ -27,6 +27,7 @@ export function freezeRun(run: Run, hasMarkup: boolean): Run {
     discreteFrame: () => frame,
     timeline: () => timeline,
     animate: () => false,
+    setHeadlineWording: () => undefined,
     play: () => undefined,
     pause: () => undefined,
     dispose: () => undefined,

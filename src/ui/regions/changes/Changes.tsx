@@ -13,7 +13,6 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import { Tally } from '../quorum/QuorumStatus.tsx';
 import styles from './Changes.module.css';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
@@ -45,7 +44,6 @@ function Rows() {
   const { changes } = useMessages();
   const { scheduler } = useApp();
   const run = useRun();
-  const { card } = useDrawn();
   const { rows, isTruncated } = useRows();
   const namesClients = rows.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
   const prefix = useId();
@@ -117,8 +115,6 @@ function Rows() {
               )}
             </RowBlocks>
           </div>
-          {/* Once shown, it keeps its line until a row takes its place, so that the list never moves back. */}
-          {card && <Tally className={styles.tally} keptFor={rows} />}
         </div>
       </div>
     </div>

@@ -4,19 +4,22 @@
  */
 
 import { m } from 'framer-motion';
-import { type CSSProperties, type ReactNode, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import { estimateTextWidth } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useActivity, useArrangement, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { usePhaseRow } from '../../core/usePhaseRow.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
+import { PhaseRow } from './PhaseRow.tsx';
 import { useOverflowCount } from './useOverflowCount.ts';
-import { useStatus } from './useStatus.ts';
+import { usePhaseVisit } from './usePhaseVisit.ts';
+import { useStatus, wordLines } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
 export const LazyAnnotations = lazyComponent(
@@ -51,8 +54,13 @@ export interface HeadlineProps {
 }
 
 export function Headline({ form, sentences, actions, hasActions = false, hasToast = false, hasList = false }: HeadlineProps) {
-  const { chrome, diagnoses } = useMessages();
-  const status = useStatus(!hasList);
+  const messages = useMessages();
+  const { chrome, diagnoses } = messages;
+  const run = useRun();
+  const [visit, goToPhase] = usePhaseVisit();
+  const row = usePhaseRow((each) => each, visit);
+  const isMoving = useRunState(({ playing }) => playing && row?.status === 'moving');
+  const status = useStatus(!hasList, visit);
   const { explanation, announcement, userTexts = [] } = status;
   const isBox = form === 'box';
   const [box, setBox] = useState<HTMLElement | null>(null);
@@ -61,6 +69,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const repeated =
     useOverflowCount(isBox ? null : largeLine, status.statement, 1) > 0 ? status.statement + diagnoses.sentenceSeparator : '';
   const drawn = useDrawn();
+  useEffect(() => run.setHeadlineWording((each) => wordLines(messages, drawn, each)), [run, messages, drawn]);
   const mode = useStageTool((tool) => tool.mode);
   const notes = useArrangement((shown) => shown.notes);
   const isInLesson = useActivity(({ type }) => type === 'lesson');
@@ -70,8 +79,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
   const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.view === 'store'));
   const hasInspector = useHasInspector();
-  // A brief headline has room for the toast or for links.
-  const hasLinks = !useToasts(({ current }) => form === 'brief' && hasToast && current !== undefined);
+  const showsToast = useToasts(({ current }) => hasToast && current !== undefined);
   const isWhyInline = isBox || form === 'column';
   const isSmall = form === 'compact' || form === 'brief';
 
@@ -87,23 +95,33 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
   const toolHints = isSmall ? chrome.modesByTouch : chrome.modes;
   const statusReason = hasReason ? repeated + status.reason : '';
-  const reason = mode === 'none' ? statusReason : toolHints[mode];
+  const wantedReason = mode === 'none' ? statusReason : toolHints[mode];
+  const wantsRow = row !== undefined && showsReason && mode === 'none' && !(form === 'brief' && showsToast);
 
-  // A box that is too full takes smaller type, in three steps.
-  const overflowCount = useOverflowCount(box, JSON.stringify([status.statement, reason, pendingText, atLive]), 3);
+  // A box that is too full takes smaller type, in three steps. A fourth step leaves out the row or the small line.
+  const content = JSON.stringify([status.statement, wantedReason, pendingText, atLive, wantsRow]);
+  const overflowCount = useOverflowCount(box, content, wantsRow ? 4 : 3);
+  const hasRoomForBoth = isWhyInline && (overflowCount < 4 || visit !== undefined);
+  const isLineFree = wantedReason === '' && !pendingText && form !== 'brief';
+  const hasRow = wantsRow && (hasRoomForBoth || isMoving || isLineFree);
+  const reason = hasRow && !hasRoomForBoth ? '' : wantedReason;
+  // A small headline has room for one of the row, the links and, if it is brief, the toast.
+  const hasLinks = !(isSmall && hasRow) && !(form === 'brief' && showsToast);
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const leadership = JSON.stringify(explanation?.leaderStatus);
   const firstLeadership = useRef<string>(undefined);
   firstLeadership.current ??= leadership;
-  const why = showsStatus && form !== 'brief' && hasInspector && drawn.panels && explanation && (
-    <WhyButton explanation={explanation} />
-  );
+  // The questions behind Why? come and go with the phases, and on a phone the toast takes its place above the row.
+  const hasWhy = showsStatus && form !== 'brief' && !(hasRow && (showsToast || (isMoving && reason === '')));
+  const why = hasWhy && hasInspector && drawn.panels && explanation && <WhyButton explanation={explanation} />;
 
   return (
     <header
       ref={isBox ? setBox : undefined}
-      data-overflows={overflowCount}
+      data-overflows={Math.min(overflowCount, 3)}
+      data-has-row={hasRow || undefined}
+      data-has-toast={showsToast || undefined}
       className={styles.headline}
       data-region="statement"
       data-form={form}
@@ -152,6 +170,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           {hasToast && <Toasts className={styles.toast} />}
         </div>
       </div>
+      {hasRow && <PhaseRow className={styles.phases} row={row} onVisit={goToPhase} />}
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}
       {actions && (
         <div key={String(explanation === undefined)} className={styles.actions}>

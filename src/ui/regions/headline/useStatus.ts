@@ -1,11 +1,12 @@
 /** The headline's two sentences: the consequence of the latest event, and its mechanism. */
-import { formatHeadline } from '../../../i18n/index.ts';
-import type { Explanation } from '../../../view/index.ts';
+import { formatHeadline, type Messages } from '../../../i18n/index.ts';
+import type { Explanation, PhaseVisit } from '../../../view/index.ts';
 import { userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
+import type { Drawn } from '../../core/views/drawnParts.ts';
 import { useExplanation } from './useExplanation.ts';
 import { useStepCaption } from './useStepCaption.ts';
 
@@ -32,10 +33,18 @@ export interface HeadlineStatus {
   readonly announcement?: string;
 }
 
-export function useStatus(standsAlone = false): HeadlineStatus {
+/** Returns the large line, and the small line if the picture has it. */
+export function wordLines(messages: Messages, drawn: Drawn, explanation: Explanation): readonly [string, string] {
+  const { statement, reason } = formatHeadline(messages, explanation, !drawn.card);
+  const { type } = explanation.why;
+  const hasReason = drawn.card || (drawn.quickActions ? !IDLE.includes(type) : OUTCOMES.includes(type));
+  return [statement, hasReason ? reason : ''];
+}
+
+export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStatus {
   const messages = useMessages();
   const { chrome } = messages;
-  const explanation = useExplanation(standsAlone);
+  const explanation = useExplanation(standsAlone, visit);
   const run = useRun();
   const drawn = useDrawn();
   const { status: revealsStatus, explanations } = useDisclosure();
@@ -49,13 +58,11 @@ export function useStatus(standsAlone = false): HeadlineStatus {
       : { statement: chrome.starting, reason: chrome.startingDetail };
   if (!drawn.headline) return { explanation, statement: '', reason: '' };
 
-  const texts = formatHeadline(messages, explanation, !drawn.card);
+  const [statement, reason] = wordLines(messages, drawn, explanation);
   const { why } = explanation;
-  const hasReason = drawn.card || (drawn.quickActions ? !IDLE.includes(why.type) : OUTCOMES.includes(why.type));
-  const reason = hasReason ? texts.reason : '';
   const status = {
     explanation,
-    statement: revealsStatus ? texts.statement : chrome.withheld,
+    statement: revealsStatus ? statement : chrome.withheld,
     reason: explanations ? (stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason)) : '',
     userTexts: userTextsOf([explanation, stepFacts]),
   };
@@ -63,7 +70,7 @@ export function useStatus(standsAlone = false): HeadlineStatus {
   return {
     ...status,
     isStepCaption: stepCaption !== undefined,
-    announcement: stepCaption ?? (why.type === 'overwrites' || why.type === 'result' ? reason : ''),
+    announcement: stepCaption ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
 }
 

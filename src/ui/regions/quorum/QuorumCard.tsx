@@ -1,12 +1,9 @@
 /** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
-import { Children, createContext, type ReactNode, use } from 'react';
+import { Children, type ReactNode } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './QuorumCard.module.css';
-
-/** True in the list of changes, where a card is only its title and dots. */
-export const IsOneLine = createContext(false);
 
 export function QuorumCard({
   title,
@@ -24,7 +21,6 @@ export function QuorumCard({
 }) {
   const { quorum } = useMessages();
   const dots = count && <QuorumDots term={0} {...count} label={quorum.dots(count.have, count.needed)} />;
-  if (use(IsOneLine)) return [<span key="title">{title}</span>, <span key="dots">{dots}</span>];
   return (
     <div className={styles.card}>
       <div className={styles.head}>

@@ -1,9 +1,8 @@
 /** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
 
-import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { formatDiagnosis, formatRemedies } from '../../../i18n/index.ts';
-import { openTallyOf, type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
+import { type QuorumStatusData, quorumStatusOf, type StuckCall } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
@@ -13,7 +12,7 @@ import { ConflictCard } from './ConflictCard.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { ElectionCard, SplitVoteCard } from './ElectionCards.tsx';
 import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
-import { CardText, IsOneLine, QuorumCard } from './QuorumCard.tsx';
+import { CardText, QuorumCard } from './QuorumCard.tsx';
 import styles from './QuorumStatus.module.css';
 import { quorumMessagesFor } from './unsafeMessages.ts';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
@@ -33,20 +32,6 @@ export function QuorumStatus() {
     >
       {fact && <FactCard fact={fact} messages={messages} />}
     </section>
-  );
-}
-
-/** The card of an open entry or election, as one line. It stays, empty, for as long as `keptFor` is the same. */
-export function Tally({ className, keptFor }: { readonly className: string | undefined; readonly keptFor: object }) {
-  const fact = useFrame(openTallyOf, deepEqual);
-  const messages = useQuorumMessages();
-  const shownWith = useRef<object>(undefined);
-  if (fact !== undefined) shownWith.current = keptFor;
-  if (shownWith.current !== keptFor) return undefined;
-  return (
-    <div className={className} data-tally={fact?.type ?? ''}>
-      <IsOneLine value>{fact && <FactCard fact={fact} messages={messages} />}</IsOneLine>
-    </div>
   );
 }
 

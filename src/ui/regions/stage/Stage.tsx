@@ -34,6 +34,7 @@ import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { FOOTER_HEIGHT, isFooterPart, StageFooter } from './StageFooter.tsx';
+import { Tally } from './Tally.tsx';
 import { type StageOptions, useStagePlan } from './useStagePlan.ts';
 import { MoveButtons, useSideMoves } from './walls/MoveButtons.tsx';
 import { SidesNote } from './walls/SidesNote.tsx';
@@ -150,6 +151,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         </StageCanvas>
         <svg className={styles.foreground} width={width} height={height} role="presentation">
           <FaultLabels plan={plan} />
+          <Tally fontSize={layout.smallFontSize} />
           <MemberLayer className={styles.members} plan={plan} menus={menus} hasRevisions={options.hasRevisions} />
           <g className={styles.members}>
             <ClientCards />

@@ -1,6 +1,6 @@
 /** `Run`'s playback interface: its state, the frame at the playhead, and the controls that move the playhead. */
 import type { Action, FirstExceptions, MemberPanic, Violation } from '../../../sim/index.ts';
-import type { Frame, PlaybackStep, Timeline } from '../../../view/index.ts';
+import type { Frame, HeadlineWording, PlaybackStep, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
 
 /** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
@@ -138,6 +138,10 @@ export interface RunPlayback {
   setTyping(isTyping: boolean): void;
   /** In a lesson or a scene's task, as in a challenge, the automatic speed does not speed up for scripts, `sleep` or leases. */
   setHasTask(hasTask: boolean): void;
+  /** The automatic speed leaves time to read the lines that this function returns. Without it, each headline gets 1.5 s. */
+  setHeadlineWording(wording: HeadlineWording): void;
+  /** Whether a program made the call by itself, as a script does after its first request. */
+  isAutomaticCall(call: number): boolean;
   /** Sets the title and annotations, without affecting the simulation. */
   setAnnotations(annotations: RunAnnotations): void;
 

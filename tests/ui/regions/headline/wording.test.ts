@@ -56,7 +56,7 @@ test.each<Sentence>([
     { type: 'command', command: 'put', call: 11, phase: 'replicating', completes: 'yes', claims: [] },
     3,
   ],
-  ['The put is waiting.', { type: 'command', command: 'put', call: 10, phase: 'waits', completes: 'uncertain', claims: [] }],
+  ['The put is waiting.', { type: 'command', command: 'put', call: 10, phase: 'asked', completes: 'uncertain', claims: [] }],
   [
     'The put cannot be committed for now.',
     { type: 'command', command: 'put', call: 10, phase: 'replicating', completes: 'no', claims: [] },
@@ -251,7 +251,7 @@ const QUIET: Now = {
   lock: undefined,
   alarm: undefined,
 };
-const WAITING = { type: 'command', command: 'put', call: 1, phase: 'waits', completes: 'uncertain', claims: [] } as const;
+const WAITING = { type: 'command', command: 'put', call: 1, phase: 'asked', completes: 'uncertain', claims: [] } as const;
 
 test.each<[string, Partial<Now>]>([
   ['n3 leads term 1', {}],

@@ -71,8 +71,9 @@ export function StageCanvas({ className, plan, highlighted, labels, children }: 
     const isUnchanged = shallow(options, before);
     const frame = run.drawnFrame();
     const delta = canvasDelta(last, frame);
-    // A preview stands still, and its dropped messages are lost at exactly the playhead.
-    const isPlaying = run.state().playing && run.state().previewed === undefined;
+    // A preview stands still, and its dropped messages are lost at exactly the playhead. A resting clock is not extrapolated.
+    const { playing, previewed, factor } = run.state();
+    const isPlaying = playing && previewed === undefined && factor > 0;
     if (isUnchanged && frame === last && !isPlaying && !current.isPlaying) return;
     current.isPlaying = isPlaying;
     current.options = options;

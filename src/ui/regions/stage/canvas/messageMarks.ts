@@ -39,7 +39,8 @@ const MARKS: Readonly<Record<FlightKind, MarkKind>> = {
   heartbeatAck: 'heartbeatReply',
 };
 
-export function markOf({ kind, carriesRead }: Flight): MarkKind {
+export function markOf({ kind, carriesRead, isRedundant }: Flight): MarkKind {
+  if (isRedundant) return kind === 'ack' ? 'heartbeatReply' : 'heartbeat';
   return carriesRead ? (kind === 'heartbeat' ? 'request' : 'reply') : MARKS[kind];
 }
 

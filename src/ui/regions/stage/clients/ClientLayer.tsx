@@ -2,8 +2,11 @@
 
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
+import { usePhaseRow } from '../../../core/usePhaseRow.ts';
+import { isPlaced } from '../geometry/layout.ts';
 import { type Rect, segmentsOf } from '../geometry/primitives.ts';
 import { placeSidesNote } from '../plan/partitionLabels.ts';
+import { type PlacedTally, placeTally } from '../plan/placeTally.ts';
 import type { StagePlan } from '../plan/planStage.ts';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
@@ -12,7 +15,8 @@ import { useClientViews } from './useClientViews.ts';
 
 interface PlacedCards {
   readonly cards: readonly ClientCard[];
-  /** The note on the move buttons takes the room that the cards leave. */
+  /** The tally and the note on the move buttons take the room that the cards leave. */
+  readonly tally?: PlacedTally | undefined;
   readonly note?: Rect | undefined;
 }
 
@@ -22,14 +26,18 @@ type ProviderProps = Readonly<{ plan: StagePlan; hasNote: boolean; children: Rea
 
 /** Places the cards once, for their layer and for the labels of messages, without re-rendering the stage. */
 export function ClientCardsProvider({ plan, hasNote, children }: ProviderProps) {
-  const messages = useMessages().stage;
+  const { stage, phases } = useMessages();
+  const outline = usePhaseRow(({ tally }) => tally && { leader: tally.leader, needed: tally.counts.map(({ needed }) => needed) });
   // Beside moving members, a card would find another place in every frame.
   const views = useClientViews((all) => (plan.hasList || plan.layout.isMoving ? [] : all));
+  const cards = useMemo(() => placeClientCards(views, plan, stage), [views, plan, stage]);
   const placed = useMemo(() => {
-    const cards = placeClientCards(views, plan, messages);
-    const lines = [...plan.walls, ...cards.flatMap(({ line = [] }) => segmentsOf(line))];
-    return { cards, note: hasNote ? placeSidesNote(plan.layout, lines, [...plan.labels, ...cards], messages) : undefined };
-  }, [views, plan, messages, hasNote]);
+    const lines = cards.flatMap(({ line = [] }) => segmentsOf(line));
+    const hasTally = outline !== undefined && isPlaced(plan.layout, outline.leader);
+    const tally = hasTally ? placeTally(outline, plan, { rects: cards, lines }, phases.tally) : undefined;
+    const note = hasNote ? placeSidesNote(plan.layout, [...plan.walls, ...lines], [...plan.labels, ...cards], stage) : undefined;
+    return { cards, tally, note };
+  }, [cards, plan, outline, stage, phases, hasNote]);
   return <CardsContext value={placed}>{children}</CardsContext>;
 }
 

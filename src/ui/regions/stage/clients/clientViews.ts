@@ -75,6 +75,7 @@ interface ViewOptions {
   readonly messages: Messages;
   readonly disclosure: Disclosure;
   readonly drawn: Drawn;
+  readonly isPlaying?: boolean;
   /** The clients whose known keys are drawn. */
   readonly watchers?: readonly number[] | undefined;
 }
@@ -181,11 +182,11 @@ export function describeRequest(call: CallFrame): string {
 const IDLE: ClientView = { member: 0, ordinal: 0, name: '', id: 0, state: 'idle', request: '', result: '' };
 
 /** An open watch shows its latest event, unless it is behind or cannot receive. */
-function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, drawn }: ViewOptions): ClientView {
+function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, drawn, isPlaying }: ViewOptions): ClientView {
   const { stage } = messages;
   const { id, watch, state } = call;
   const result = resultOf(frame, id);
-  const text = describeCallState(frame, call, messages, !disclosure.outcomes, drawn);
+  const text = describeCallState(frame, call, messages, !disclosure.outcomes, drawn, isPlaying);
   const view = { ...IDLE, id, state, request: describeRequest(call), result: text, transit: transitOf(frame, call) };
   if (id <= run.exampleCalls && state === 'open') return { ...view, note: stage.example };
   const event =

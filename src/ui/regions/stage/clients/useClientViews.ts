@@ -22,6 +22,7 @@ export function useClientViews<Selected>(
     messages: useMessages(),
     disclosure: useDisclosure(),
     drawn: useDrawn(),
+    isPlaying: useRunState((state) => state.playing),
     watchers,
     annotations: useRunState((state) => state.annotations),
   };

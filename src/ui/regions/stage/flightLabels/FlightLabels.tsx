@@ -19,7 +19,7 @@ export function FlightLabels({ plan, onChange }: FlightLabelsProps) {
   const run = useRun();
   const drawn = useDrawn();
   const placed = useClientCards();
-  const cards = useMemo(() => [placed.cards, placed.note ?? []].flat(), [placed]);
+  const cards = useMemo(() => [placed.cards, placed.tally ?? [], placed.note ?? []].flat(), [placed]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other messages with the same ids
   const labeller = useMemo(() => createLabeller(plan, messages, drawn), [plan, messages, drawn, run]);
   const [groups, setGroups] = useState<readonly LabelledGroup[]>([]);

@@ -1,0 +1,62 @@
+/** The row that shows where a request or an election stands. Each phase that has happened is a button that pauses there. */
+import type { PhaseRowData, RowPhase } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { useRun, useRunState } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import { QuorumDots } from '../log/icons.tsx';
+import styles from './PhaseRow.module.css';
+
+interface PhaseRowProps {
+  readonly row: PhaseRowData;
+  readonly className: string | undefined;
+  readonly onVisit: (operation: string, phase: RowPhase) => void;
+}
+
+const MARKS = { stuck: '!', abandoned: '?', failed: '✕' } as const;
+
+export function PhaseRow({ row, className, onVisit }: PhaseRowProps) {
+  const { phases: texts, chrome, quorum } = useMessages();
+  const run = useRun();
+  const atLive = useRunState((state) => state.atLive);
+  const isSimple = !useDrawn().card;
+  const { status, phases } = row;
+  const subject = row.call === undefined ? texts.election(row.subject) : row.subject;
+  const current = status === 'done' ? phases.length : phases.findIndex(({ phase }) => phase === row.current);
+  const mark = status === 'stuck' || status === 'abandoned' || status === 'failed' ? status : undefined;
+  return (
+    <nav className={`${styles.row} ${className}`} aria-label={texts.title(subject)} data-phases={status}>
+      <b className={styles.subject} translate={row.call === undefined ? undefined : 'no'}>
+        {subject}
+      </b>
+      {phases.map((each, i) => (
+        <button
+          key={each.phase}
+          type="button"
+          className={styles.phase}
+          data-phase={each.phase}
+          data-passed={(i < current && each.from !== undefined) || undefined}
+          aria-current={i === current ? 'step' : undefined}
+          aria-disabled={each.from === undefined}
+          tabIndex={each.from === undefined ? -1 : 0}
+          onClick={() => each.from !== undefined && onVisit(row.id, each)}
+        >
+          {i === current && mark && (
+            <span className={styles.mark} role="img" aria-label={texts.marks[mark]}>
+              {MARKS[mark]}
+            </span>
+          )}
+          {isSimple && each.phase === 'preVote' ? texts.simplePreVote : texts.names[each.phase]}
+          <span className={styles.counts}>
+            {each.counts?.map(({ have, needed }, half) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the halves of a configuration have a fixed order
+              <QuorumDots key={half} have={have} needed={needed} term={0} label={quorum.dots(have, needed)} />
+            ))}
+          </span>
+        </button>
+      ))}
+      <button type="button" className={styles.back} data-hidden={atLive} onClick={() => run.backToLive()}>
+        {chrome.backToLive}
+      </button>
+    </nav>
+  );
+}

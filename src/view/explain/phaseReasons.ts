@@ -1,0 +1,55 @@
+/** Tells the reasons that last for one phase from those that stay long enough to be read during playback. */
+
+import type { StatedChange } from '../frame/changeTypes.ts';
+import type { Explanation, Rationale } from './explanation.ts';
+import { quorumReason } from './quorumReason.ts';
+import type { Situation } from './situation.ts';
+
+const OF_REQUESTS: readonly Rationale['type'][] = [
+  'sent',
+  'counting',
+  'applied',
+  'responded',
+  'readAsked',
+  'readChecks',
+  'readConfirmed',
+];
+const OF_ELECTIONS: typeof OF_REQUESTS = ['firstTimer', 'preVote', 'votes', 'refused', 'votesLost', 'firstEntry'];
+const NO_REASON: Rationale = { type: 'none' };
+
+export function isAboutPhase(why: Rationale): boolean {
+  if (why.type === 'request') return why.state.type === 'forwarded' && why.state.status === 'inFlight';
+  if (why.type === 'onMajority') return why.endpoint !== undefined && !why.cannotHearLeader;
+  if (why.type === 'splitVotes') return !why.isOver;
+  return OF_REQUESTS.includes(why.type) || OF_ELECTIONS.includes(why.type);
+}
+
+/** Returns the small line for playback. It leaves out the steps of an operation or a repair, and the clauses that time adds. */
+export function steadyReason({ activity, why }: Explanation, situation: Situation): Rationale {
+  if (why.type === 'stepsDown') return { ...why, sinceQuorumContact: 0, isImminent: false, claims: [] };
+  if (why.type === 'hearsNoQuorum') return { ...why, sinceQuorumContact: 0 };
+  if (why.type === 'splitVotes' && why.isOver) return { ...why, next: undefined };
+  const { frame, leader } = situation;
+  switch (activity?.type) {
+    case 'command':
+      return activity.isStuck ? why : NO_REASON;
+    case 'notElected':
+      return why;
+    case 'elected':
+      return why.type === 'firstEntry' ? wonVotesOf(activity) : why;
+    case 'follows': {
+      const isBehind = frame.members.some(
+        ({ name, appliedIndex }) => activity.members.includes(name) && appliedIndex < (leader?.commitIndex ?? 0),
+      );
+      return isBehind && why.type !== 'snapshot' && why.type !== 'faults' ? NO_REASON : why;
+    }
+    default: {
+      const lasting = isAboutPhase(why) ? quorumReason(activity, situation) : why;
+      return isAboutPhase(lasting) ? NO_REASON : lasting;
+    }
+  }
+}
+
+export function wonVotesOf({ leader, voters, electorate }: StatedChange & { readonly type: 'elected' }): Rationale {
+  return { type: 'wonVotes', leader, voters, members: electorate };
+}

@@ -1,0 +1,138 @@
+/** Describes one operation at the playhead as a row of phases, with the count of its majority. */
+import { isCounted, ownConfig } from '../availability/index.ts';
+import { explainCommand } from '../explain/clientRequests.ts';
+import { situationOf } from '../explain/leadership.ts';
+import { hasPassed } from '../frame/discreteState.ts';
+import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { quorumHalves } from '../frame/membership.ts';
+import type { ElectionOperation, OperationPhase, RequestOperation, TrackedOperation } from '../frame/operations.ts';
+import { typedCommandOf } from '../results/index.ts';
+import { canSucceed, isCampaigning } from '../selectors/election.ts';
+
+/** A joint configuration has two counts, that of the old voters first. */
+export type MajorityCounts = readonly { readonly have: number; readonly needed: number }[];
+
+export interface RowPhase {
+  readonly phase: OperationPhase;
+  /** These times may lie after the playhead. They are undefined if the run has not reached them. */
+  readonly from?: number | undefined;
+  readonly until?: number | undefined;
+  readonly counts?: MajorityCounts | undefined;
+}
+
+/** The acknowledgements of an entry that its leader has counted, including its own disk. */
+export interface EntryTally {
+  readonly leader: number;
+  readonly term: number;
+  readonly index: number;
+  readonly counts: MajorityCounts;
+  readonly isCommitted: boolean;
+}
+
+export interface PhaseRowData {
+  readonly id: string;
+  /** A request's command and key, or the name of the candidate; '' until there is one. */
+  readonly subject: string;
+  /** Undefined for an election. */
+  readonly call?: number;
+  /** An election is `waiting` for its timeout. A request is `abandoned` by a client that stops waiting, which is no failure. */
+  readonly status: 'waiting' | 'moving' | 'stuck' | 'abandoned' | 'failed' | 'done';
+  readonly phases: readonly RowPhase[];
+  readonly current: OperationPhase;
+  readonly tally?: EntryTally | undefined;
+  /** The write was committed, or the election won, at this time. */
+  readonly decidedAt?: number | undefined;
+}
+
+const PHASES = {
+  write: ['asked', 'replicating', 'committed', 'answered'],
+  read: ['asked', 'confirmingRead', 'reading'],
+  local: [],
+  election: ['timeout', 'preVote', 'vote', 'leader'],
+} as const;
+
+export function rowOf(frame: Frame, operation: TrackedOperation): PhaseRowData {
+  return operation.type === 'election' ? electionRow(frame, operation) : requestRow(frame, operation);
+}
+
+/** The row of an election before any member has timed out. */
+export function awaitedElectionRow({ timing }: Frame): PhaseRowData {
+  const phases = PHASES.election.filter((phase) => timing.preVote || phase !== 'preVote').map((phase) => ({ phase }));
+  return { id: '', subject: '', status: 'waiting', current: 'timeout', phases };
+}
+
+/** Leaves out the phases that the operation has skipped. */
+function phasesOf(frame: Frame, operation: TrackedOperation): readonly RowPhase[] {
+  const latest = frame.phaseTable.get(operation.id) ?? operation;
+  const { starts } = latest;
+  const isElection = latest.type === 'election';
+  const all: readonly OperationPhase[] = PHASES[latest.type].slice(isElection || latest.isForwarded ? 0 : 1);
+  const kept = all.filter((phase, i) => phase in starts || i > all.indexOf(latest.phase));
+  const end = isElection ? starts.leader : latest.call.endedAt || undefined;
+  const times = kept.map((phase) => starts[phase]);
+  return kept.map((phase, i) => ({ phase, from: times[i], until: times[i + 1] ?? end }));
+}
+
+function countsOf({ members }: Frame, config: ConfigFrame, test: (voter: MemberFrame) => boolean): MajorityCounts {
+  return quorumHalves({ config }).map(({ voters, needed }) => {
+    const have = members.filter((member) => voters.includes(member.ordinal) && test(member)).length;
+    return { have: Math.min(have, needed), needed };
+  });
+}
+
+const ENDINGS = { ok: 'done', error: 'failed', timeout: 'abandoned', canceled: 'abandoned' } as const;
+
+function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
+  const { id, call, phase, starts } = request;
+  const tally = tallyOf(frame, request);
+  const phases = phasesOf(frame, request).map((each) => (each.phase === 'replicating' ? { ...each, counts: tally?.counts } : each));
+  const activity = call.state === 'open' ? explainCommand(call.id, situationOf(frame, false))?.activity : undefined;
+  const whileOpen = activity?.type === 'command' && activity.isStuck ? 'stuck' : 'moving';
+  const hasKey = call.kind === 'put' || call.kind === 'get' || call.kind === 'delete';
+  const isCounting = !hasPassed(frame, (starts.committed ?? Number.POSITIVE_INFINITY) + frame.timing.slowestStep);
+  return {
+    id,
+    call: call.id,
+    subject: typedCommandOf(frame, call) + (hasKey ? ` ${call.key}` : ''),
+    status: call.state === 'open' ? whileOpen : ENDINGS[call.state],
+    phases,
+    // A request to the leader has no phase for its way there.
+    current: phase === 'asked' ? (phases[0]?.phase ?? phase) : phase,
+    tally: isCounting ? tally : undefined,
+    decidedAt: starts.committed,
+  };
+}
+
+/** Only the leader of an entry's own term commits it by counting. Raft §5.4.2. */
+function tallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally | undefined {
+  const leader = entry && frame.members[entry.leader - 1];
+  if (entry === undefined || leader?.role !== 'leader' || leader.term !== entry.term) return undefined;
+  const { term, index } = entry;
+  const config = frame.config.isHalfQuorum ? { ...entry.config, isHalfQuorum: true as const } : entry.config;
+  const counts = countsOf(frame, config, (voter) => isCounted(leader, voter, index));
+  return { leader: leader.ordinal, term, index, counts, isCommitted: 'committed' in starts };
+}
+
+function electionRow(frame: Frame, election: ElectionOperation): PhaseRowData {
+  const { id, member, phase: current, starts } = election;
+  const candidate = frame.members[member - 1];
+  function votesIn(phase: OperationPhase): MajorityCounts | undefined {
+    if (candidate === undefined || !(phase in starts) || (phase !== 'preVote' && phase !== 'vote')) return undefined;
+    // A member forgets its votes when its role changes. A phase that it has passed had a majority, unless a rule is off.
+    if (phase === current ? !isCampaigning(frame, candidate) : frame.unsafe.length > 0) return undefined;
+    return countsOf(
+      frame,
+      ownConfig(frame, candidate),
+      ({ ordinal }) => phase !== current || candidate.votes[ordinal - 1] === 'granted',
+    );
+  }
+  const phases = phasesOf(frame, election).map((each) => ({ ...each, counts: votesIn(each.phase) }));
+  return { id, subject: `n${member}`, status: electionStatusOf(frame, election), phases, current, decidedAt: starts.leader };
+}
+
+/** The last phase lasts until the winner's first messages have arrived. */
+export function electionStatusOf(frame: Frame, { member, starts }: ElectionOperation): PhaseRowData['status'] {
+  if (starts.leader !== undefined) return hasPassed(frame, starts.leader + frame.timing.slowestStep) ? 'done' : 'moving';
+  const candidate = frame.members[member - 1];
+  return candidate !== undefined && isCampaigning(frame, candidate) && canSucceed(frame, candidate) ? 'moving' : 'failed';
+}
