@@ -69,22 +69,29 @@ export function nextStep(log: EventLog, after: SimTime, until: SimTime): Playbac
   }
 }
 
-/** The last step before `before`, but not before `since`. */
+/** The last step before `before`, but not before `since`. It skips the heartbeats of an idle cluster. */
 export function previousStep(log: EventLog, before: SimTime, since: SimTime): PlaybackStep | undefined {
-  const contents = contentsBefore(log, before, since);
+  const contents = contentsBefore(log, before, since, ({ isIdle }) => !isIdle);
   return contents && stepOf(log, contents);
 }
 
-function contentsBefore(log: EventLog, before: SimTime, since: SimTime): Contents | undefined {
+function contentsBefore(
+  log: EventLog,
+  before: SimTime,
+  since: SimTime,
+  matches: (item: StepItem) => boolean,
+): Contents | undefined {
   for (let to = before; to > Math.max(0, since); to -= SCAN_LENGTH) {
-    const steps = [...stepContents(log, Math.max(since, to - SCAN_LENGTH), to)].filter(([at]) => at < to);
+    const steps = [...stepContents(log, Math.max(since, to - SCAN_LENGTH), to)].filter(
+      ([at, items]) => at < to && items.some(matches),
+    );
     if (steps.length > 0) return steps.sort(([a], [b]) => b - a)[0];
   }
   return undefined;
 }
 
 function stepOf(log: EventLog, [at, items]: Contents): PlaybackStep {
-  const before = contentsBefore(log, at, at - MAX_STEP_LENGTH);
+  const before = contentsBefore(log, at, at - MAX_STEP_LENGTH, () => true);
   return {
     at,
     decisions: decidersOf(items).map(({ decision }) => withApplies(log, decision)),

@@ -1,6 +1,6 @@
 /**
  * Assigns the events of a run to the steps of Next step and Previous step. A step's time depends only on earlier events, so
- * stepping at live never has to simulate past it, and both directions find the same steps.
+ * stepping at live never has to simulate past it, and both directions agree on it.
  */
 import {
   type CausalEvent,
@@ -18,6 +18,8 @@ import { decisionOf } from '../rules/decisionOf.ts';
 export interface StepItem {
   readonly event: CausalEvent;
   readonly decision: Decision | undefined;
+  /** The event is shown only because it sends or receives the heartbeats of an idle cluster. */
+  readonly isIdle: boolean;
 }
 
 /** Copies of a broadcast that arrive further apart than this are separate steps. */
@@ -49,8 +51,8 @@ export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<Sim
     const isActivity = STEP_EVENTS.includes(event.kind) || (decision?.uses.some((use) => isNotable(use, decision)) ?? false);
     if (isActivity) lastActivity = event.at;
     const isHeartbeat = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME);
-    const isShown = isFirstIgnored(event, decision) || isHeartbeat || isActivity;
-    if (isShown && at >= from) steps.set(at, [...(steps.get(at) ?? []), { event, decision }]);
+    const isNews = isFirstIgnored(event, decision) || isActivity;
+    if ((isNews || isHeartbeat) && at >= from) steps.set(at, [...(steps.get(at) ?? []), { event, decision, isIdle: !isNews }]);
   }
   return steps;
 }

@@ -17,7 +17,7 @@ import { type LogContext, loadEventLog } from './eventQueries.ts';
 export const RULE_QUERIES = {
   /** The first step after `after`, as far as the events before `time` determine it. */
   nextStep: async (context: LogContext, time: SimTime, after: SimTime) => nextStep(await loadEventLog(context), after, time),
-  /** The last step before `time`, but not before `since`. */
+  /** The last step before `time`, but not before `since`. It skips the heartbeats of an idle cluster. */
   previousStep: async (context: LogContext, time: SimTime, since: SimTime) =>
     previousStep(await loadEventLog(context), time, since),
   /** The members' decisions up to a playhead that is at no step of `view/steps`. The time is just after the playhead. */

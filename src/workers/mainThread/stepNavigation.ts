@@ -1,11 +1,14 @@
 /** Moves the playhead to the next or previous step, which the historian finds in its event log (`view/steps`). Lazy-loaded. */
-import type { StopAt } from '../../sim/index.ts';
+import { SECOND, type StopAt } from '../../sim/index.ts';
 import type { PlaybackStep } from '../../view/index.ts';
 import { previousAnnotationTime } from './annotationStops.ts';
 import type { RunHistory } from './run/historyInterface.ts';
 import type { StepDirection } from './run/playbackInterface.ts';
-import { MAX_STEP } from './stepTargets.ts';
+import { MAX_STEP, previousStepTime } from './stepTargets.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
+
+/** How long after a decision of the trace its last step is sought. */
+const MAX_STEP_DELAY = SECOND;
 
 export interface StepContext extends Pick<RunHistory, 'query'> {
   readonly trace: TraceBuffer;
@@ -30,8 +33,15 @@ async function seekPrevious({ trace, query }: StepContext): Promise<void> {
   const { atLive, annotations } = trace.publisher.state();
   const start = trace.playhead();
   const before = start - (atLive ? 1 : 0);
-  const limit = Math.max(previousAnnotationTime(annotations.marks, before), before - MAX_STEP);
-  const step = await query('previousStep', before, limit);
+  const mark = previousAnnotationTime(annotations.marks, before);
+  let limit = Math.max(mark, before - MAX_STEP);
+  let step = await query('previousStep', before, limit);
+  if (step === undefined && limit > mark) {
+    // The historian replays what it searches, which is too slow for a long idle time. The trace shows where that time began.
+    const idleSince = limit;
+    limit = Math.max(mark, previousStepTime(trace.history.timeline, trace.recording, idleSince));
+    step = await query('previousStep', Math.min(idleSince, limit + MAX_STEP_DELAY), limit);
+  }
   if (isStillAt(trace, start)) show(trace, step, step?.at ?? limit);
 }
 

@@ -51,16 +51,17 @@ async function stepUntil(run: Run, isDone: (steps: readonly PlaybackStep[]) => b
   return steps;
 }
 
+async function expectSteps(run: Run, direction: 'next' | 'previous', steps: readonly PlaybackStep[]): Promise<void> {
+  for (const step of steps) {
+    await run.goToStep(direction);
+    expect(currentStep(run.state(), run.playhead())).toEqual(step);
+  }
+}
+
 async function expectSameStepsInThePast(run: Run, steps: readonly PlaybackStep[]): Promise<void> {
   const hash = run.traceHash();
-  for (const [direction, expected] of [
-    ['previous', steps.toReversed()],
-    ['next', steps],
-  ] as const)
-    for (const step of expected.slice(1)) {
-      await run.goToStep(direction);
-      expect(currentStep(run.state(), run.playhead())).toEqual(step);
-    }
+  await expectSteps(run, 'previous', steps.toReversed().slice(1));
+  await expectSteps(run, 'next', steps.slice(1));
   expect([run.state().atLive, run.traceHash()]).toEqual([true, hash]);
 }
 
@@ -102,7 +103,9 @@ describe('the steps of', () => {
         "n1 向 n2、n3、n4、n5 发送任期 1 的心跳，以重置对方的选举计时器。",
       ]
     `);
-    await expectSameStepsInThePast(run, steps);
+    // Only Next step stops at the heartbeats, which are the last three steps.
+    await expectSteps(run, 'previous', steps.slice(0, -3).toReversed());
+    await expectSteps(run, 'next', steps.slice(1));
   });
 
   it('a get at a follower', async () => {
@@ -243,6 +246,27 @@ describe('the steps of', () => {
     expect(captionsOf(steps).at(-1)).toMatch(
       /^At 00:0\d\.\d{3}: n4’s election timer of .* expired in term 1: it knew no leader\.$/,
     );
+  });
+});
+
+describe.each([1, 10, 120])('after %i idle seconds, Previous step', (seconds) => {
+  it.each<[string, Action, number]>([
+    ['the end of a put', put(1, 2, 'color', 'blue'), 10],
+    ['the crash of a follower', { type: 'crash', member: 2 }, 1],
+  ])('returns to %s', async (_name, action, count) => {
+    const run = openWith(action);
+    const steps = await stepUntil(run, (all) => all.length === count);
+    await run.advanceTo(run.live() + seconds * SECOND);
+    await expectSteps(run, 'previous', steps.toReversed());
+  });
+
+  it('stops at a question on the way', async () => {
+    const run = openWith();
+    const at = run.live();
+    await run.advanceTo(at + seconds * SECOND);
+    run.setAnnotations({ title: '', marks: [{ type: 'question', at, text: 'Who leads?', answers: [] }] });
+    await run.goToStep('previous');
+    expect(run.playhead()).toBe(at);
   });
 });
 
