@@ -1,0 +1,63 @@
+// @vitest-environment happy-dom
+/** The headline's lines at the steps where a client gets its result. */
+import { act } from 'react';
+import { expect, it } from 'vitest';
+import { ENGLISH, formatHeadline } from '../../../../src/i18n/index.ts';
+import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
+import { AppProvider } from '../../../../src/ui/core/appContext.tsx';
+import { type HeadlineStatus, useStatus } from '../../../../src/ui/regions/headline/useStatus.ts';
+import { replaceRun } from '../../../../src/ui/session/replaceRun.ts';
+import { openInlineRun } from '../../inlineRun.ts';
+import { consolesOf, createInlineApp, pass } from '../../learn/tutorial/inlineApp.ts';
+import { createTestRoot } from '../../testRoot.ts';
+
+/** Runs the command lines, steps through them, and returns the headline at the end of each call. */
+async function statusesAtResults(...lines: readonly string[]): Promise<HeadlineStatus[]> {
+  const app = createInlineApp(false);
+  const run = openInlineRun({ ...freshScenario(3, 1), electionTimeouts: { 1: [10], 2: [19], 3: [19] } }, [], 2 * SECOND);
+  replaceRun(app, { run, activity: { type: 'free' } });
+  const consoles = consolesOf(app).getState();
+  for (const line of lines) {
+    consoles.submit(consoles.activateIdle(), line);
+    await pass(app, 0.3);
+  }
+  run.seek(2 * SECOND);
+  let status: HeadlineStatus | undefined;
+  function Probe() {
+    status = useStatus();
+    return null;
+  }
+  const root = createTestRoot(document.createElement('div'));
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <Probe />
+      </AppProvider>,
+    ),
+  );
+  const statuses: HeadlineStatus[] = [];
+  while (!run.state().atLive) {
+    await act(() => run.goToStep('next'));
+    const subject = run.state().step?.subject;
+    if (status && subject?.type === 'event' && subject.endedCall !== undefined) statuses.push(status);
+  }
+  return statuses;
+}
+
+it.each([
+  ['a put', ['put a 1']],
+  ['a get', ['get a']],
+  ['a timeout', ['fault isolate 3', 'put a 1 --endpoints=n3:2379 --command-timeout=100ms']],
+  ['a put whose large line names its client', ['watch a', 'put a 1']],
+  ['a lock, whose calls have the same result', ['lock m']],
+])('the last step of %s has the normal small line, and is announced', async (_name, lines) => {
+  const { explanation, reason, isStepCaption, announcement } = (await statusesAtResults(...lines)).at(-1) ?? {};
+  expect(reason).toBe(explanation && formatHeadline(ENGLISH, explanation).reason);
+  expect(isStepCaption).toBe(false);
+  expect(announcement).toBeTruthy();
+});
+
+it('a result that the large line does not state keeps its caption', async () => {
+  const [leaseGrant] = await statusesAtResults('lock m');
+  expect(leaseGrant).toMatchObject({ isStepCaption: true, explanation: { activity: { type: 'command' } } });
+});
