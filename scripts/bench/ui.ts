@@ -20,6 +20,7 @@ import { TRACE_OPTIONS, workPerFrame } from './frameWork.ts';
 import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
 import { measureLessonEdit } from './lessonEdit.ts';
+import { measureMotion } from './motion.ts';
 import { measurePageLoad } from './pageLoad.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 import { measureRegionFrameRates, measureStoreOpening, snapshotWithKeys } from './storeView.ts';
@@ -73,6 +74,7 @@ const PARTS: Readonly<Record<string, (browser: Browser, url: string) => BenchFig
   answer: answers,
   calls,
   frames,
+  motion: (browser, url) => measureMotion(browser, url, log),
   seek: tenMinutes,
   inspection,
   store,
