@@ -48,7 +48,8 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
   const run = useRun();
   const drawn = useDrawn();
   const { status: revealsStatus, explanations } = useDisclosure();
-  const { text: stepCaption, facts: stepFacts } = useStepCaption() ?? {};
+  const step = useStepCaption(revealsStatus ? explanation : undefined);
+  const { text: stepCaption, facts: stepFacts } = step ?? {};
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
   const isStarting = useIsStarting();
@@ -70,7 +71,7 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
   return {
     ...status,
     isStepCaption: stepCaption !== undefined,
-    announcement: stepCaption ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
+    announcement: step?.announcement ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
 }
 
