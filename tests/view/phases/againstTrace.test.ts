@@ -1,0 +1,89 @@
+/**
+ * In random runs with faults, the recorded phases and the tallies agree with the rows of the trace.
+ *
+ * @module-tag long
+ */
+import { expect, test } from 'vitest';
+import { MESSAGE_CODE, ROLE_CODE, ROW_KIND, RoleRow, type Row, SendRow } from '../../../src/sim/index.ts';
+import type { OperationPhase, RequestOperation, TrackedOperation } from '../../../src/view/frame/operations.ts';
+import { middleOfPhase, visitedRow } from '../../../src/view/index.ts';
+import { rowOf } from '../../../src/view/phases/phaseRow.ts';
+import type { Run } from '../../../src/workers/index.ts';
+import { seedsOf } from '../../scale.ts';
+import { openInlineRun } from '../../ui/inlineRun.ts';
+import { randomRun } from '../changes/randomRuns.ts';
+import { stagedRun } from '../changes/stagedRuns.ts';
+
+const isSend = (row: Row, code: number) => row.kind === ROW_KIND.send && SendRow.code(row) === code;
+const isRole = (row: Row, code: number) => row.kind === ROW_KIND.role && RoleRow.code(row) === code;
+
+/** Whether a row of the phase's first instant shows that it began. */
+function begins(row: Row, phase: OperationPhase, operation: TrackedOperation): boolean {
+  const isOwn = row.a === operation.member;
+  const { entry, call } = operation as Partial<RequestOperation>;
+  const hasEntry = row.index >= (entry?.index ?? Number.POSITIVE_INFINITY);
+  const isOfCall = row.ref === call?.id;
+  return {
+    asked: row.kind === ROW_KIND.action || (row.kind === ROW_KIND.call && isOfCall),
+    replicating: row.kind === ROW_KIND.append && row.a === entry?.leader && row.term === entry.term,
+    committed: row.kind === ROW_KIND.commit && hasEntry,
+    answered: row.kind === ROW_KIND.apply && isOwn && hasEntry,
+    confirmingRead: isSend(row, MESSAGE_CODE.heartbeatRead) || (row.kind === ROW_KIND.phase && isOfCall),
+    reading: isSend(row, MESSAGE_CODE.readIndexAnswer) ? row.b === operation.member : isOfCall,
+    timeout: isOwn && (row.kind === ROW_KIND.role || isSend(row, MESSAGE_CODE.preVote)),
+    preVote: isOwn && (isRole(row, ROLE_CODE.StatePreCandidate) || isSend(row, MESSAGE_CODE.preVote)),
+    vote: isOwn && isRole(row, ROLE_CODE.StateCandidate),
+    leader: isOwn && isRole(row, ROLE_CODE.StateLeader),
+  }[phase];
+}
+
+/** A tally counts no more than has arrived, and is full exactly from the commit on. Returns the number of tallies checked. */
+function checkTallies(run: Run, rows: readonly Row[], { id, entry, starts }: RequestOperation): number {
+  if (entry === undefined) return 0;
+  const { leader, term, index } = entry;
+  const { replicating = 0, committed = run.live() } = starts;
+  const acks = rows.filter((row) => isSend(row, MESSAGE_CODE.ack) && row.b === leader && row.term === term && row.index >= index);
+  return [replicating, committed - 1, committed].filter((time) => {
+    run.seek(time);
+    const tally = visitedRow(run.frame(), { id, phase: 'replicating', time })?.tally;
+    if (tally === undefined) return false;
+    const arrived = acks.filter((row) => !SendRow.isLost(row) && row.time + SendRow.latency(row) <= time);
+    const ownDisk = (run.frame().members[leader - 1]?.durableIndex ?? 0) >= index;
+    const most = new Set(arrived.map(({ a }) => a)).size + Number(ownDisk);
+    expect(Math.max(...tally.counts.map(({ have }) => have)), `${id} at ${time}`).toBeLessThanOrEqual(most);
+    expect(tally.counts.every(({ have, needed }) => have === needed), `${id} at ${time}`).toBe(time === starts.committed);
+    return true;
+  }).length;
+}
+
+test.each([
+  ['random', randomRun, seedsOf(8)],
+  ['staged', stagedRun, seedsOf(1)],
+] as const)('%s runs', (_, draw, seeds) => {
+  const seen = new Set<string>();
+  let tallies = 0;
+  for (const seed of seeds) {
+    const { scenario, journal, rows, end } = draw(seed);
+    const run = openInlineRun(scenario, journal, end);
+    const operations = [...run.frame().phaseTable.values()];
+    const wins = rows.filter((row) => isRole(row, ROLE_CODE.StateLeader) && !RoleRow.isRepeated(row));
+    expect(wins.filter(({ time }) => !operations.some(({ starts }) => starts.leader === time)), `seed ${seed}`).toEqual([]);
+    for (const operation of operations) {
+      const name = `seed ${seed}, ${operation.id}`;
+      for (const each of rowOf(run.frame(), operation).phases) {
+        const { phase, from } = each;
+        if (from === undefined) continue;
+        seen.add(phase);
+        expect(rows.some((row) => row.time === from && begins(row, phase, operation)), `${name}: ${phase}`).toBe(true);
+        expect(middleOfPhase(each, end), name).toBeGreaterThanOrEqual(from);
+      }
+      if (operation.type === 'election' || operation.type === 'local') continue;
+      if (operation.call.state === 'ok') expect(operation.phase, name).toBe(operation.type === 'write' ? 'answered' : 'reading');
+      tallies += checkTallies(run, rows, operation);
+    }
+    expect([...run.frame().phaseTable.values()], 'a rewind leaves the table as it is').toEqual(operations);
+    run.dispose();
+  }
+  expect(seen.size).toBe(10);
+  expect(tallies).toBeGreaterThan(10);
+});
