@@ -56,7 +56,7 @@ describe('a snapshot', () => {
 
   it('has no index until it is sent, then that of the message, and is not mentioned once it is installed', () => {
     const late = memberOf(3, '1', 1);
-    expect(textOf(frameWith(late), 'statement')).toContain('n1 has compacted its log up to entry 4, so n3 needs a snapshot.');
+    expect(textOf(frameWith(late), 'statement')).toContain('n1 compacted entries up to 4, so n3 needs a snapshot.');
     const sent = frameWith(late, [flightOf({ kind: 'snapshot', index: 8 })]);
     expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at entry 8.');
     expect(textOf(sent, 'needed')).toContain('so it sends n3 a snapshot at entry 8.');

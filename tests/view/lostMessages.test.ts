@@ -120,8 +120,8 @@ test.each([
 test.each([2, 3])('ignoring an old leader is called a departure from Figure 2, with n%i cut from it', (other) => {
   const { run, play, page, why } = scene(3, 14);
   play(6500, cut([1, other], [other, 1]));
-  expect(page()).toContain(`n${5 - other} ignores n1’s older term. This departs from Figure 2`);
-  expect(page(zh)).toContain('这与图 2 不同');
+  expect(page()).toContain(`n${5 - other} ignores n1’s older term. In Figure 2, a reply would make n1 step down.`);
+  expect(page(zh)).toContain('若按图 2 响应');
   expect(why({ type: 'quorum', member: 1 })).toContain('Figure 2 replies, and n1 would step down. [etcd]');
   expect(why({ type: 'quorum', member: 1 }, TEXTS.zh)).toContain('按图 2 应当响应');
   const log = eventLogOf(sourceOf({ run }).history);

@@ -330,7 +330,7 @@ describe('a write whose leader fails', () => {
     [put('x', '1'), 'The put lost its connection, but it took effect. Its client cannot know that. We can see it at revision 2.'],
     [
       defaultDelete('x'),
-      'The del lost its connection. Its client cannot know whether it took effect. We can see that its entry 2 was committed, and changed no key.',
+      'The del lost its connection. Its client cannot know the outcome. We can see that its entry 2 was committed, and changed no key.',
     ],
   ])('is reported when the next leader commits it: %#', (request, sentence) => {
     const { ask, act, wait, frame } = start(PAPER);
@@ -349,7 +349,7 @@ describe('a write whose leader fails', () => {
     ask(put('x', 'second'), 3, 4_000);
     expect(ask(put('x', 'new'))).toContain('(entry 17)');
     expect(wait(1_000)).toBe(
-      '“put x second” timed out. The write was lost, but its client cannot know that. n3 appended the write as the leader, but got too few acknowledgements.',
+      '“put x second” timed out. The write was lost; its client cannot know. n3 appended the write, but got too few acknowledgements.',
     );
     expect(clientCalls(frame(), 3, 0)).toMatchObject([{ value: 'second' }]);
   });

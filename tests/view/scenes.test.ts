@@ -92,8 +92,8 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
   const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
   const elected = sentences.findIndex((sentence) => TWO_LEADERS.includes(sentence));
   expect(elected).toBeGreaterThan(0);
-  expect(sentences).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
-  expect(sentences.slice(elected).filter((sentence) => /still in flight|request waits there/.test(sentence))).toEqual([]);
+  expect(sentences).toContain('statement: n1 forwarded the request to n3, but it is lost and is not resent.');
+  expect(sentences.slice(elected).filter((sentence) => /still in flight|request waits/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {

@@ -19,13 +19,13 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `The leader sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms.`;
     case 'noHeartbeats': {
       const then = reason.first === undefined ? '' : ` ${reason.first} times out first.`;
-      return `${reason.leader} sends no heartbeats and applies nothing until its write is on disk.${then}`;
+      return `${reason.leader} sends no heartbeats and applies nothing until its disk responds.${then}`;
     }
     case 'waitsForSync': {
       const { members, syncTime, others } = reason;
       const waits = `${listWithVerb(members, 'waits', 'wait')} for ${describeSync(fsync, syncTime)}`;
       if (others.length > 0) return `${waits}; ${faultClause(others)}.`;
-      return `${waits}. Until it returns, etcd sends no Raft messages and applies nothing.`;
+      return `${waits}, which blocks Raft messages and applying entries.`;
     }
     case 'disk':
       if (Number.isFinite(reason.syncTime))
@@ -36,11 +36,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'clockRate':
       return reason.isLeader
         ? `It sends a heartbeat every ${durationText(reason.heartbeat)}, and expires leases too ${reason.isFast ? 'early' : 'late'}.`
-        : `${reason.member}’s election ${term('timeout', 'timer')} is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Raft’s safety does not depend on clocks.`;
+        : `${reason.member}’s election ${term('timeout', 'timer')} is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Clocks cannot make Raft unsafe.`;
     case 'wallClock':
-      return 'Timers and leases use the monotonic clock, so they are unaffected. Log timestamps are wrong.';
+      return 'Timers and leases use the unaffected monotonic clock. Log timestamps are wrong.';
     case 'singleMember':
-      return 'Only one member votes, so an entry is committed once it is on that member’s disk.';
+      return 'Only one member votes, so an entry on its disk is committed.';
     case 'faultTolerance':
       return describeTolerance(reason);
     case 'noElection':
@@ -58,9 +58,9 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'sawLaterTerm':
       return `${reason.old} still led an older term, and became a follower when it saw term ${reason.term}.`;
     case 'checkQuorum':
-      return `A leader gives up its role if no majority responds within an election ${term('timeout', 'timer')}.`;
+      return `A majority must respond within an election ${term('timeout', 'timer')}.`;
     case 'gaveUp':
-      return `The leader of term ${reason.term} had a different entry ${reason.index}, and a follower takes its leader’s log.`;
+      return `Term ${reason.term}’s leader had a different entry ${reason.index}, and followers take their leader’s log.`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
@@ -86,9 +86,9 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'onMajority':
       return onMajority(reason, term);
     case 'lostWrite':
-      return `It was committed as entry ${reason.write.index}, but ${listWithVerb(reason.write.wiped, 'has', 'have')} been wiped since. Raft relies on disks keeping their data.`;
+      return `${listWithVerb(reason.write.wiped, 'was', 'were')} wiped after entry ${reason.write.index} was committed. Raft relies on disks keeping data.`;
     case 'leasesRestarted':
-      return `Only the leader counts a lease down, so a new one begins again: with the TTL, plus one election ${term('timeout', 'timer')}.`;
+      return `Only the leader times leases: a new leader restarts at TTL plus one election ${term('timeout', 'timer')}.`;
     case 'revoked':
       return `No keep-alive reached the leader in time, so it revoked lease ${reason.lease} with entry ${reason.index}.`;
     case 'watchObstacle':
@@ -97,30 +97,30 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         clientIsolated: 'Its client is cut off from all members.',
         disconnected: 'Its client tries to connect again, and will then ask for what it has missed.',
         paused: `It watches at ${reason.member}, which is paused.`,
-        cutOff: `It watches at ${reason.member}, which is cut off. A watch gets only what its own member applies.`,
+        cutOff: `It watches at ${reason.member}, which is cut off, and gets only what ${reason.member} applies.`,
         behind: `It watches at ${reason.member}, and gets only what that member has applied.`,
       }[reason.cause];
     case 'lateEvents':
       return 'A watch can be late, but it gets its events in order, and skips none.';
     case 'watchResumes':
-      return 'Its client connects again by itself. Before its first event, it starts at the revision at which it was created.';
+      return 'Its client reconnects automatically. A watch with no events yet restarts at its creation revision.';
     case 'watchNeedsLeader':
-      return `After three election ${term('timeouts', 'timers')} without a leader, a member cancels the watches that require one, as etcdctl’s do.`;
+      return `Watches that require a leader, like etcdctl’s, end after three election ${term('timeouts', 'timers')} without one.`;
     case 'timeoutIsNoFailure':
-      return 'Its client had stopped waiting, and cannot know. A write without a response can still take effect.';
+      return 'Its client stopped waiting, and cannot know. An unanswered write can still take effect.';
     case 'wonVotes':
-      return `${reason.leader} won with the ${reason.voters.length === 1 ? 'vote' : 'votes'} of ${list(reason.voters)}: ${reason.voters.length} of ${reason.members}.`;
+      return `${reason.leader} won ${reason.voters.length} of ${plural(reason.members, 'vote')}: ${list(reason.voters)}.`;
     case 'resent':
       return reason.isSnapshot
-        ? `The leader had compacted the missing entries, so it sent ${term('a snapshot', 'a copy of the store')} instead.`
+        ? `The leader had compacted the missing entries, so it sent ${term('a snapshot', 'a copy of the store')}.`
         : 'The leader sends a follower the entries that it lacks.';
     case 'superseded':
-      return `Entry ${reason.index} of term ${reason.term} was not committed, and a later leader has gone on without it.`;
+      return `A later leader lacks entry ${reason.index} of term ${reason.term}.`;
     case 'none':
       return '';
     case 'stepsDown': {
       if (reason.ignoredBy.length > 0)
-        return `${listWithVerb(reason.ignoredBy, 'ignores', 'ignore')} ${reason.old}’s older term${term(`. This departs from Figure 2, where a reply makes ${reason.old} step down`, ', so it is not told of the new one')}.`;
+        return `${listWithVerb(reason.ignoredBy, 'ignores', 'ignore')} ${reason.old}’s older term${term(`. In Figure 2, a reply would make ${reason.old} step down`, ', so it is not told of the new one')}.`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.sinceQuorumContact)}`;
       return `${silent}${reason.isImminent ? ` and is about to ${term('step down', 'stop leading')}` : ''}. A majority elected ${reason.current}.`;
@@ -144,11 +144,11 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'snapshot':
       return snapshotNeed(reason, isSimple);
     case 'transfer':
-      return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
+      return `${reason.to} has the whole log, so it starts term ${reason.term + 1}’s election at once.`;
     case 'transferTimeout':
       return `A leader abandons a transfer that takes longer than an election ${term('timeout', 'timer')}.`;
     case 'joint':
-      return `${term('In joint consensus', 'Until the change completes')}, every decision needs ${reason.old} of the old ${term('voters', 'members')} and ${reason.new} of the new.`;
+      return `${term('In joint consensus', 'During the change')}, decisions need ${reason.old} of the old ${term('voters', 'members')} and ${reason.new} of the new.`;
     case 'leaderRemoved':
       return 'A removed leader accepts no writes, so they need a new leader.';
     case 'alarm':
@@ -158,7 +158,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
-      return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
+      return `${reason.old} leads the old cluster; ${reason.forced} forced a new one. Their data can diverge.`;
     case 'shuttingDown':
       return `After SIGTERM, ${reason.member} refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'tries to transfer leadership ' : ''}and exits.`;
     case 'breach':
@@ -181,17 +181,17 @@ function describeSync(fsync: string, syncTime: number | undefined): string {
 
 export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, isSimple = false): string {
   const snapshot = termsFor(isSimple)('a snapshot', 'a copy of the store');
-  const compacted = `${need.leader} has compacted its log up to entry ${need.compacted}`;
+  const compacted = `${need.leader} compacted entries up to ${need.compacted}`;
   return need.index === undefined
     ? `${compacted}, so ${need.member} needs ${snapshot}.`
     : `${compacted}, so it sends ${need.member} ${snapshot} at entry ${need.index}.`;
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
-  const mayRespond = `, so ${endpoint} can respond${follows ? ' once it has applied it' : ''}`;
-  const then =
-    endpoint === undefined ? '' : cannotHearLeader ? `, but ${endpoint} cannot hear the leader and does not know it` : mayRespond;
-  return `A majority has entry ${index} on disk${then}.${claims.length > 0 ? ` ${term('The commit index reaches the followers', 'The followers hear of the commit')} next.` : ''}`;
+function onMajority({ index, endpoint, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
+  if (endpoint !== undefined && cannotHearLeader)
+    return `Entry ${index} is committed, but ${endpoint} cannot hear the leader and does not know it.`;
+  const next = claims.length > 0 ? ` Followers ${term('get the commit index', 'hear of the commit')} next.` : '';
+  return `Entry ${index} is committed: a majority has it on disk.${next}`;
 }
 
 /** Also shown beside the event. */
@@ -239,10 +239,10 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
   if (reason.tolerated > 0) {
     return running === reason.members
       ? `${quorum}: any ${reason.tolerated} may fail.`
-      : `${quorum}, and ${running} are running: any ${reason.tolerated} more may fail.`;
+      : `${quorum}. With ${running} running, any ${reason.tolerated} more may fail.`;
   }
   return running === needed
-    ? `${quorum}, and ${running} are running: one more failure stops all commits.`
+    ? `${quorum}. With ${running} running, another failure stops all commits.`
     : `${quorum}: it is lost if ${list(reason.critical, 'or')} fails.`;
 }
 

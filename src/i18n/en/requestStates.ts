@@ -32,16 +32,16 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       return [`${member} is not ready`, `${member} ${is} not ready: it ${has} yet to apply ${entry}.`];
     }
     case 'noLeader':
-      return ['waits for a leader', `${member} ${tense('knows', 'knew')} no leader, so the request ${waits} there.`];
+      return ['waits for a leader', `${member} ${tense('knows', 'knew')} no leader, so the request ${waits}.`];
     case 'proposed':
       return ['waiting', `${member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${has} not forwarded the request.`];
     case 'forwarded': {
       const ending = {
         inFlight: `, because only a leader appends. The message ${is} still in flight.`,
         held: `, but the network ${tense('holds', 'held')} the message.`,
-        lost: `, but the message ${is} lost. It is not sent again.`,
-        dropped: ', which dropped it. It is not sent again.',
-        paused: `, which ${is} paused. ${member} does not send it again.`,
+        lost: `, but it ${is} lost and is not resent.`,
+        dropped: ', which dropped it. It is not resent.',
+        paused: `, which ${is} paused. It is not resent.`,
         unread: `, which ${has} not acted on it.`,
       };
       const label = state.status === 'lost' || state.status === 'dropped' ? 'lost on its way' : 'forwarded';
@@ -50,10 +50,10 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'appended': {
       const { leader } = state;
       const appended = member === leader ? `${leader} appended the write` : `${member} forwarded the write. ${leader} appended it`;
-      return ['waits for a majority', `${appended} as the leader, but ${tense('has', 'got')} too few acknowledgements.`];
+      return ['waits for a majority', `${appended}, but ${tense('has', 'got')} too few acknowledgements.`];
     }
     case 'uncommitted':
-      return ['waiting', `${state.leader} appended the write as the leader, but ${has} not committed it.`];
+      return ['waiting', `${state.leader} appended the write, but ${has} not committed it.`];
     case 'lost':
       return [
         'lost, will time out',
@@ -75,7 +75,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'readApply':
       return [
         `waits for ${member} to catch up`,
-        `${term(`ReadIndex ${is} done. `, '')}The read ${waits} for ${member} to apply entry ${state.index}; it ${has} applied up to ${state.applied}.`,
+        `${term(`ReadIndex ${is} done. `, '')}The read ${waits} for entry ${state.index}; ${member} ${has} applied up to ${state.applied}.`,
       ];
   }
 }

@@ -233,7 +233,7 @@ function describeFailure(result: ResultOfType<'failed'>, member: string, whose?:
       ? `${whose ?? 'The'} ${RESULT_COMMANDS[request] ?? 'request'}${within}`
       : `${whose ?? ''} “${result.typed}”`.trimStart();
   const failure = `${subject} ${verb}${cause === 'error' ? `: ${error}` : ''}`;
-  const unknown = 'Its client cannot know whether it took effect.';
+  const unknown = 'Its client cannot know the outcome.';
   switch (effect) {
     case 'none':
       return [short, `${failure}.`];
@@ -244,7 +244,7 @@ function describeFailure(result: ResultOfType<'failed'>, member: string, whose?:
     case 'committed':
       return [short, `${failure}.`, `${unknown} We can see that its entry ${entry?.index} was committed, and changed no key.`];
     case 'lost':
-      return [short, `${failure}.`, 'The write was lost, but its client cannot know that.'];
+      return [short, `${failure}.`, 'The write was lost; its client cannot know.'];
     case 'diverged':
       return [
         `failed only on ${member}`,

@@ -53,7 +53,7 @@ function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage
     case 'processes':
       return `${total}${have === 0 ? '没有一个' : `只有 ${have} 个`}在运行${paused}`;
     case 'links':
-      return `${total ? `没有哪个${noun}能连通 ${needed}` : `每个${noun}最多只能连通 ${have}`} 个${noun}（含自己）${paused}`;
+      return `${total ? `没有哪个${noun}能连通 ${needed} 个${noun}` : `各自最多连通 ${have} 个`}（含自己）${paused}`;
     case 'stalledDisk':
       return `${names.join('、')} 的磁盘卡住了`;
     case 'slowDisk':
@@ -66,7 +66,7 @@ function electionFact(fact: ElectionObstacle): string {
     case 'tooFew': {
       const { needed, voters, side, hasLearner } = fact;
       const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派：`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
-      return `${among}中要有 ${needed} 个才构成多数派，${spaced`但${shortageCause(fact)}`}${hasLearner ? '；Learner 没有投票权' : ''}`;
+      return `${among}的多数派是 ${needed} 个，${spaced`但${shortageCause(fact)}`}${hasLearner ? '；Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
       return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `；${fact.oldLogs.join('、')} 的日志又太旧`}`;

@@ -22,7 +22,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       const { members, syncTime, others } = reason;
       const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';
       if (others.length > 0) return `${members.join('、')} 在等${kind}${fsync}；${faultClause(others)}。`;
-      return `${members.join('、')} 在等${kind}${fsync}。返回之前，etcd 既不发送 Raft 消息，也不应用日志。`;
+      return `${members.join('、')} 在等${kind}${fsync}，其间不发 Raft 消息，也不应用日志。`;
     }
     case 'disk':
       if (Number.isFinite(reason.syncTime))
@@ -33,7 +33,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'clockRate':
       return reason.isLeader
         ? `Leader 每 ${durationText(reason.heartbeat)} 发一次心跳，租约会${reason.isFast ? '提前' : '推迟'}过期。`
-        : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 的安全性不依赖时钟。`;
+        : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 安全性不依赖时钟。`;
     case 'wallClock':
       return '计时器和租约用的是单调时钟，不受影响；服务日志的时间戳会不准。';
     case 'singleMember':
@@ -55,7 +55,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'sawLaterTerm':
       return `${reason.old} 此前还是旧任期的 Leader，发现任期 ${reason.term} 后随即退位。`;
     case 'checkQuorum':
-      return `Leader 在一个${term('选举超时', '选举倒计时')}内收不到多数派的响应，就会主动退位。`;
+      return `多数派必须在一个${term('选举超时', '选举倒计时')}内响应。`;
     case 'gaveUp':
       return `从条目 ${reason.index} 起与任期 ${reason.term} 的 Leader 不一致，以 Leader 的日志为准。`;
     case 'splitVotes':
@@ -83,9 +83,9 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'onMajority':
       return onMajority(reason, term);
     case 'lostWrite':
-      return `它曾作为条目 ${reason.write.index} 提交，但 ${list(reason.write.wiped)} 的数据随后被清空。Raft 的前提是磁盘不丢数据。`;
+      return `条目 ${reason.write.index} 提交后，${list(reason.write.wiped)} 的数据被清空。Raft 要求磁盘不丢数据。`;
     case 'leasesRestarted':
-      return `租约只由 Leader 计时，换了 Leader 就重新计时：TTL 再加一个${term('选举超时', '选举倒计时')}。`;
+      return `租约只由 Leader 计时，换 Leader 后重置为 TTL 加一个${term('选举超时', '选举倒计时')}。`;
     case 'revoked':
       return `Leader 没有按时收到续约，于是用条目 ${reason.index} 撤销了租约 ${reason.lease}。`;
     case 'watchObstacle':
@@ -100,24 +100,24 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'lateEvents':
       return 'watch 的事件可能延迟，但不会乱序，也不会遗漏。';
     case 'watchResumes':
-      return '客户端会自动重连。如果还没收到过事件，就从创建 watch 时的 revision 开始。';
+      return '客户端自动重连。若还没收到事件，就从创建 watch 时的 revision 开始。';
     case 'watchNeedsLeader':
-      return `连续三个${term('选举超时', '选举倒计时')}都没有 Leader，节点就会取消要求有 Leader 的 watch，etcdctl 的 watch 正是如此。`;
+      return `连续三个${term('选举超时', '选举倒计时')}无 Leader，要求 Leader 的 watch（如 etcdctl 的）即被取消。`;
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':
-      return `${reason.leader} 收到 ${list(reason.voters)} 的选票后当选：共 ${reason.members} 个节点，得 ${reason.voters.length} 票。`;
+      return `${reason.leader} 获得 ${reason.members} 票中的 ${reason.voters.length} 票当选：${list(reason.voters)}。`;
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`
         : 'Follower 缺哪些条目，Leader 就补发哪些。';
     case 'superseded':
-      return `任期 ${reason.term} 的条目 ${reason.index} 一直没有提交，后来的 Leader 日志里没有它。`;
+      return `后来的 Leader 没有任期 ${reason.term} 的条目 ${reason.index}。`;
     case 'none':
       return '';
     case 'stepsDown': {
       if (reason.ignoredBy.length > 0)
-        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。这与图 2 不同：按图 2 应当响应，${reason.old} 就会退位`, '，它无从得知新任期')}。`;
+        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。若按图 2 响应，${reason.old} 就会退位`, '，它无从得知新任期')}。`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
       return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
@@ -142,7 +142,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'transferTimeout':
       return `超过一个${term('选举超时', '倒计时')}仍未完成，Leader 就放弃转移。`;
     case 'joint':
-      return `${term('联合共识期间', '成员变更完成前')}，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
+      return `${term('联合共识期间', '成员变更完成前')}，选举和提交需旧配置 ${reason.old} 票、新配置 ${reason.new} 票。`;
     case 'alarm':
       return reason.alarm === 'nospace'
         ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
@@ -150,7 +150,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
-      return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
+      return `${reason.old} 是旧集群的 Leader，${reason.forced} 强制建立了新集群，数据可能不一致。`;
     case 'leaderRemoved':
       return '被移除的 Leader 不再接受写入，要等选出新 Leader。';
     case 'shuttingDown':
@@ -176,10 +176,10 @@ export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, 
     : `${compacted}，因此改向 ${need.member} 发送${snapshot}（到条目 ${need.index}）。`;
 }
 
-function onMajority({ index, endpoint, follows, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
-  const mayRespond = `，${endpoint} ${follows ? '应用后即可' : '可以'}响应客户端`;
-  const then = endpoint === undefined ? '' : cannotHearLeader ? `，但 ${endpoint} 收不到 Leader 的消息，尚不知情` : mayRespond;
-  return `条目 ${index} 已在多数派落盘${then}。${claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : ''}`;
+function onMajority({ index, endpoint, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
+  if (endpoint !== undefined && cannotHearLeader) return `条目 ${index} 已提交，但 ${endpoint} 收不到 Leader 的消息，尚不知情。`;
+  const next = claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : '';
+  return `条目 ${index} 已提交：多数派已落盘。${next}`;
 }
 
 /** Also shown beside the event. */
@@ -223,14 +223,14 @@ function voters({ members, learners }: { readonly members: number; readonly lear
 
 function describeTolerance(reason: Reason<'faultTolerance'>): string {
   const { running, needed } = reason;
-  const quorum = `${voters(reason)}中要有 ${needed} 个才构成多数派`;
+  const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
   if (reason.tolerated > 0) {
     return running === reason.members
       ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
       : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
   }
   return running === needed
-    ? `${quorum}，目前正好 ${running} 个在运行，再有 1 个故障就无法提交。`
+    ? `${quorum}，目前 ${running} 个在运行，再故障就无法提交。`
     : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 

@@ -23,7 +23,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
         `${then}${state.member} 尚未就绪：还没应用${state.awaitsLogin ? '客户端的登录' : '自己的节点信息日志'}。`,
       ];
     case 'noLeader':
-      return ['等待 Leader', `${then}${state.member} 不知道谁是 Leader，请求暂时无法处理。`];
+      return ['等待 Leader', `${then}${state.member} 不知道谁是 Leader，请求只能等待。`];
     case 'proposed':
       return ['等待中', `${then}${state.member} 在等${term(' fsync', '落盘')}，还没转发请求。`];
     case 'forwarded': {

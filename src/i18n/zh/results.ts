@@ -184,7 +184,7 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
     case 'committed':
       return [short, `${failure}。`, `${unknown}实际上条目 ${entry?.index} 已提交，没有修改任何 key。`];
     case 'lost':
-      return [short, `${failure}。`, '这次写入已丢失，但客户端无从得知。'];
+      return [short, `${failure}。`, '写入已丢失，客户端无从得知。'];
     case 'diverged':
       return [
         `仅在 ${member} 上失败`,

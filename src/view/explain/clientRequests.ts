@@ -169,7 +169,6 @@ function explainCommitted(frame: Frame, leader: MemberFrame, { index, member: or
   return {
     type: 'onMajority',
     endpoint: name,
-    follows: endpoint !== leader,
     cannotHearLeader,
     index,
     claims: claims.length === unaware.length ? claims : [],

@@ -147,14 +147,12 @@ export type Rationale =
   | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
   /**
-   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `asked`: the member that will
-   * respond; undefined if it has stopped. `follows`: it is a follower, and must apply the entry first. `cannotHearLeader`: it has
-   * not learned of the commit and cannot hear the leader.
+   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `endpoint`: the member that will
+   * respond; undefined if it has stopped. `cannotHearLeader`: it has not learned of the commit and cannot hear the leader.
    */
   | {
       readonly type: 'onMajority';
       readonly endpoint: string | undefined;
-      readonly follows: boolean;
       readonly cannotHearLeader: boolean;
       readonly index: number;
       readonly claims: readonly Claim[];

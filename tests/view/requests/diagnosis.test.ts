@@ -15,7 +15,7 @@ it('a put at the old leader of a partition was appended there, and had no quorum
   const { fault, failedPut, hintOf, deadline, frame } = cluster();
   fault('split 1,2 | 3');
   expect(failedPut(3)).toMatch(
-    /^The write is lost and will never commit\. n3 appended the write as the leader, but got too few acknowledgements\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To fix this, heal the partition, or connect to n\d\.$/,
+    /^The write is lost and will never commit\. n3 appended the write, but got too few acknowledgements\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To fix this, heal the partition, or connect to n\d\.$/,
   );
   expect(hintOf(deadline(3), chinese)).toMatch(
     /^这次写入已丢失，不会再提交。n3 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。(?!.*当时).*可以修复分区，或改连 n\d。/,
@@ -30,7 +30,7 @@ it('the record is still read when an advance has run far past the deadline', () 
   fault('split 1,2 | 3');
   put(3);
   wait(8);
-  expect(hintOf(deadline(3))).toMatch(/^The write is lost and will never commit\. n3 appended the write as the leader/);
+  expect(hintOf(deadline(3))).toMatch(/^The write is lost and will never commit\. n3 appended the write/);
 });
 
 it('a later put there waited for a leader, which it could not reach', () => {
@@ -38,7 +38,7 @@ it('a later put there waited for a leader, which it could not reach', () => {
   fault('split 1,2 | 3');
   wait(3);
   expect(failedPut(3)).toMatch(
-    /^The write is lost.* n3 knew no leader, so the request waited there\. n3 could not reach the leader, n\d\./,
+    /^The write is lost.* n3 knew no leader, so the request waited\. n3 could not reach the leader, n\d\./,
   );
 });
 
@@ -47,7 +47,7 @@ it('a put that was forwarded to a paused leader is not sent to the next one', ()
   fault('pause 3');
   put(1);
   wait(2.5);
-  expect(page()).toContain('n1 forwarded the request to n3, which is paused. n1 does not send it again.');
+  expect(page()).toContain('n1 forwarded the request to n3, which is paused. It is not resent.');
   expect(page()).not.toContain('forwards');
   wait(2.5);
   expect(hintOf(deadline(1))).toMatch(/^n1 forwarded the request to n3, which was paused\..* Retry\. The outcome .* unknown/);
@@ -60,7 +60,7 @@ it('a read whose ReadIndex is done waits for an entry', () => {
   wait(1);
   ask(1, rangeRequest('a', ''));
   wait(1);
-  expect(page()).toMatch(/ReadIndex is done\. The read waits for n1 to apply entry \d+/);
+  expect(page()).toMatch(/ReadIndex is done\. The read waits for entry \d+; n1 has applied/);
   expect(page()).not.toMatch(/waits for ReadIndex|catching up/);
   wait(4);
   expect(hintOf(deadline(1, 'range'))).toMatch(/^ReadIndex was done\..*MsgApp.* connect to n2\. .*--consistency=s/);

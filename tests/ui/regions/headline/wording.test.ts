@@ -149,18 +149,18 @@ test.each<Sentence>([
 test.each<[string, Rationale]>([
   ['Client 2’s watch is 1 event behind.', { type: 'condition', condition: { type: 'watchBehind', client: 2, count: 1 } }],
   ['Active fault: n2 is down.', { type: 'faults', faults: [{ is: 'stop', members: [2], text: '' }], isBlocking: false }],
-  ['The leader of term 2 had a different entry 2, and a follower takes its leader’s log.', { type: 'gaveUp', index: 2, term: 2 }],
+  ['Term 2’s leader had a different entry 2, and followers take their leader’s log.', { type: 'gaveUp', index: 2, term: 2 }],
   [
     'Only n1 reaches a majority, and its log is too old.',
     { type: 'noElection', obstacle: { type: 'oldLogs', names: ['n1'], claims: [] } },
   ],
   ['n1 is down, so it cannot respond.', { type: 'request', state: { type: 'notRunning', member: 'n1', isPaused: false } }],
   ['n3 still led an older term, and became a follower when it saw term 4.', { type: 'sawLaterTerm', old: 'n3', term: 4 }],
-  ['n5 won with the votes of n2, n4 and n5: 3 of 5.', { type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 }],
+  ['n5 won 3 of 5 votes: n2, n4 and n5.', { type: 'wonVotes', leader: 'n5', voters: ['n2', 'n4', 'n5'], members: 5 }],
   ['The leader sends a heartbeat every 100\u00a0ms.', { type: 'heartbeats', heartbeat: 100_000 }],
   ['A follower that gets no heartbeat starts an election. n2 times out first.', { type: 'firstTimer', member: 'n2' }],
   [
-    'The write was lost, but its client cannot know that. n1 knew no leader, so the request waited there.',
+    'The write was lost; its client cannot know. n1 knew no leader, so the request waited.',
     { ...result({ ...TIMEOUT, effect: 'lost' }), request: { type: 'noLeader', member: 'n1' } },
   ],
   [
