@@ -4,6 +4,7 @@ import { type Explanation, explain } from './explainHeadline.ts';
 import { memoize } from './frame/discreteState.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { type ElectionOperation, type RequestOperation, requestOperationOf } from './frame/operations.ts';
+import { hasBusyClients } from './frame/workload.ts';
 import { awaitedElectionRow, electionStatusOf, type PhaseRowData, rowOf } from './phases/phaseRow.ts';
 import { frontRunner } from './selectors/election.ts';
 
@@ -45,10 +46,11 @@ function openElection(frame: Frame, elections: readonly ElectionOperation[]): El
   return open.findLast(({ phase }) => phase === 'leader') ?? open.find(({ member }) => member === leading) ?? open[0];
 }
 
-/** A command that makes several requests has no phases. */
-function statedRequest({ operations }: Frame, { activity }: Explanation): RequestOperation | undefined {
+/** A command that makes several requests has no phases. Among many typed requests, the row would change too often. */
+function statedRequest(frame: Frame, { activity }: Explanation): RequestOperation | undefined {
+  if (frame.faults.workload === undefined && hasBusyClients(frame)) return undefined;
   const subject = activity?.type === 'result' ? activity.result : activity;
-  const request = subject && 'call' in subject ? requestOperationOf(operations, subject.call) : undefined;
+  const request = subject && 'call' in subject ? requestOperationOf(frame.operations, subject.call) : undefined;
   if (request === undefined || request.type === 'local') return undefined;
   const { command, partOf, typed } = request.call;
   return (command ?? partOf ?? typed) === undefined ? request : undefined;

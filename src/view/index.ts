@@ -113,7 +113,7 @@ export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
 export { lateAfter } from './frame/timing.ts';
-export { meanLatency, workloadSamples } from './frame/workload.ts';
+export { hasBusyClients, meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export { endpointAbility, type IslandAbility, islandAbility } from './groupLabels.ts';

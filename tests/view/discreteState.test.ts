@@ -22,6 +22,7 @@ import {
   leaderHeardByOthers,
   logGrid,
   nowOf,
+  phaseRowOf,
   quorumStatusOf,
   recoveryOf,
 } from '../../src/view/index.ts';
@@ -47,6 +48,7 @@ const SELECTORS: Record<string, (frame: Frame) => unknown> = {
     cutOffLeaderOf(frame)?.ordinal,
   ],
   heardLeader: (frame) => frame.members.map((member) => leaderHeardByOthers(frame, member)?.ordinal),
+  phases: (frame) => [phaseRowOf(frame, 0), explain(frame, { isPlaying: true })],
 };
 
 function openRandomRun(seed: number) {

@@ -43,6 +43,7 @@ function summaryOf(frame: Frame): unknown {
   const results = [...frame.callIndex.byCall.keys()].map((call) => resultOf(frame, call));
   return {
     ...frame,
+    phaseTable: undefined, // a checkpoint's own operations are in its fold
     callIndex: results,
     committed: frame.committed.end,
     members: frame.members.map((member) => ({ ...member, log: member.log.end })),

@@ -68,7 +68,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'sent':
       return `The client has sent the request to ${reason.member}.`;
     case 'timedOut':
-      return `${reason.member}’s election timer has run out, so it tries to become the leader.`;
+      return `${reason.member} has timed out, so it tries to become the leader.`;
     case 'readAsked':
       return `${reason.member} asks the leader which entries the read must include.`;
     case 'readConfirmed':

@@ -1,5 +1,5 @@
 /** Decides whether a change of the frame is animated, or shown in its end state at once. */
-import type { Frame } from '../../view/index.ts';
+import { hasBusyClients } from '../../view/index.ts';
 import type { RunState } from '../../workers/index.ts';
 import { useFrame, useMedia, useRunState } from './hooks.ts';
 import { REDUCED_MOTION } from './theme/mediaQueries.ts';
@@ -9,8 +9,6 @@ import { REDUCED_MOTION } from './theme/mediaQueries.ts';
  * script.
  */
 const MAX_SPEED = 1 / 4;
-/** With more requests open, one animation would not end before the next begins. */
-const MAX_OPEN_CALLS = 4;
 
 /** The framer-motion transition of a change. */
 export const CHANGE_TRANSITION = { duration: 0.25, ease: 'easeOut' } as const;
@@ -28,10 +26,4 @@ export function useAnimatesChanges(): boolean {
 
 function isMovingSlowly({ hasJumped, playing, speed, isScriptSpedUp }: RunState): boolean {
   return !hasJumped && (!playing || (speed === 'auto' ? !isScriptSpedUp : speed <= MAX_SPEED));
-}
-
-/** Whether requests change the frame faster than one can follow. */
-export function hasBusyClients({ faults, calls }: Frame): boolean {
-  if (faults.workload !== undefined) return true;
-  return calls.filter(({ state, kind }) => state === 'open' && kind !== 'watch').length > MAX_OPEN_CALLS;
 }

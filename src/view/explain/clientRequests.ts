@@ -66,10 +66,14 @@ export function explainCommand(first: number, situation: Situation): Finding | u
   const operation = requestOperationOf(frame.operations, call.id);
   const phase = call.answer === undefined ? (operation?.phase ?? 'asked') : 'answered';
   const { why, waits = false } = progressOf(situation, call, operation, leader);
-  const entry =
-    phase === 'replicating' && !waits && leader !== undefined && !isWithheld
-      ? prospectOfEntry(model, leader, call.index)
-      : undefined;
+  const isReplicated = phase === 'replicating' && !waits && leader !== undefined && !isWithheld;
+  // A write on its way to a cut-off leader gets the large line that it will have there, so that the news is announced once.
+  const { leaderStatus: status } = situation.leadership;
+  const isOnItsWay = phase === 'asked' && !waits && operation?.type === 'write' && status.type === 'cutOffLeader';
+  const claims =
+    isOnItsWay && leader && endpoint?.leader === leader.ordinal && reaches(frame, endpoint, leader) ? status.claims : [];
+  const expected = claims.length > 0 ? ({ completes: 'no', claims } as const) : undefined;
+  const entry = isReplicated ? prospectOfEntry(model, leader, call.index) : expected;
   const command = typedCommandOf(frame, call);
   const isComposite = COMPOSITE_COMMAND.test(command);
   const isHeldUp =
@@ -91,7 +95,7 @@ export function explainCommand(first: number, situation: Situation): Finding | u
       command,
       call: call.id,
       phase,
-      isStuck: prospect.completes === 'no' || (prospect.completes === 'uncertain' && !isRoutine),
+      isStuck: isRoutine ? isReplicated && prospect.completes === 'no' : prospect.completes !== 'yes',
       isLost: !isWithheld && requestStateOf(frame, call)?.type === 'lost',
       ...prospect,
     },

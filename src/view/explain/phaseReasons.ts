@@ -32,7 +32,8 @@ export function steadyReason({ activity, why }: Explanation, situation: Situatio
   const { frame, leader } = situation;
   switch (activity?.type) {
     case 'command':
-      return activity.isStuck ? why : NO_REASON;
+      if (activity.isStuck) return why;
+      return activity.completes === 'no' ? steadyReason(situation.leadership, situation) : NO_REASON;
     case 'notElected':
       return why;
     case 'elected':

@@ -57,3 +57,12 @@ export function isRoutineTraffic(frame: Frame, leader: MemberFrame, first: numbe
   }
   return true;
 }
+
+/** With more requests open, one change would not end before the next begins. */
+const MAX_OPEN_CALLS = 4;
+
+/** Whether requests change the frame faster than one can follow. */
+export function hasBusyClients({ faults, calls }: Frame): boolean {
+  if (faults.workload !== undefined) return true;
+  return calls.filter(({ state, kind }) => state === 'open' && kind !== 'watch').length > MAX_OPEN_CALLS;
+}

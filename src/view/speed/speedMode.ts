@@ -172,6 +172,9 @@ function isDecisive(frame: Frame, flight: Flight): boolean {
     case 'preVoteGranted':
       return isPreVoteDecisive(frame, to);
     case 'commit':
+      return (
+        !flight.isRedundant && frame.calls.some(({ member, state, index }) => member === flight.to && state === 'open' && index > 0)
+      );
     case 'timeoutNow':
     case 'other':
       return false;

@@ -2,7 +2,7 @@
  * Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly.
  * `src/workers/README.md` has a timing diagram.
  */
-import { type Frame, hasSameState, isValidAt } from '../../view/index.ts';
+import { type Frame, hasBusyClients, hasSameState, isValidAt } from '../../view/index.ts';
 import type { RunState } from './runInterface.ts';
 
 /** Limits the publish ticks during playback. Animation still runs every frame. */
@@ -19,7 +19,7 @@ const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, m
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
 const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
 /** In slow motion, a change need not wait for the interval, because the log and the members must keep up with the messages. */
-const SLOW_MOTION = { maxSpeed: 1 / 10, maxFlights: 80, minIntervalMs: 60, renderTimeMultiple: 2 };
+const SLOW_MOTION = { maxSpeed: 1 / 10, minIntervalMs: 60, renderTimeMultiple: 2 };
 /** The run is busy after this many consecutive ticks with a change. */
 const BUSY_TICK_COUNT = 12;
 /** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */
@@ -92,10 +92,6 @@ export function createStatePublisher(
     return revision !== state.revision || !isValidAt(discrete, frame) || (frame !== published && !hasSameState(discrete, frame));
   }
 
-  function isSlowMotion({ faults, flights }: Frame): boolean {
-    return state.factor <= SLOW_MOTION.maxSpeed && faults.workload === undefined && flights.length <= SLOW_MOTION.maxFlights;
-  }
-
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current({ ...state, ...changes });
     const before = state;
@@ -158,7 +154,7 @@ export function createStatePublisher(
       isFirstFrameAfterTick = false;
       const inputWaitMs = hasInput && intervalMs > MAX_INPUT_WAIT_MS ? MAX_INPUT_WAIT_MS : 0;
       const latest = current(state);
-      const isSlow = isSlowMotion(latest.frame);
+      const isSlow = state.factor <= SLOW_MOTION.maxSpeed && !hasBusyClients(latest.frame);
       const earlyMs = Math.max(SLOW_MOTION.minIntervalMs, SLOW_MOTION.renderTimeMultiple * renderMs);
       const waitMs = isSlow && latest.revision !== state.revision ? Math.min(earlyMs, intervalMs) : intervalMs;
       if (state.playing && nowMs - lastTickMs < waitMs + inputWaitMs) return;

@@ -140,6 +140,7 @@ describe('paint rates', () => {
     scheduler.register(() => undefined, 'frame');
     scheduler.register(() => painted.push('second'), 'second');
     scheduler.register(() => painted.push('publish'), 'publish');
+    run.setSpeed(1 / 50); // the automatic speed would rest at the commit
     run.play();
     frames.run(1);
     let ticks = run.publishTicks();

@@ -1,7 +1,15 @@
 /** The rows of phases that follow one another in the scenes that a teacher shows. */
 import { expect, test } from 'vitest';
+import {
+  type Action,
+  actInline,
+  createInlineRun,
+  freshScenario,
+  linksAmong,
+  type Scenario,
+  SECOND,
+} from '../../../src/sim/index.ts';
 import { memberOf } from '../../../src/sim/kernel/state.ts';
-import { type Action, actInline, createInlineRun, freshScenario, linksAmong, type Scenario, SECOND } from '../../../src/sim/index.ts';
 import { type Frame, phaseRowOf } from '../../../src/view/index.ts';
 import { askAt, observe, putAt } from '../observedRun.ts';
 
@@ -27,10 +35,14 @@ function open(members: number, settings: Partial<Scenario> = {}) {
     });
     return rows.filter((row, i) => row !== rows[i - 1]);
   }
-  return { run, play, phases: () => phaseRowOf(frame, 0)?.phases.map(({ phase }) => phase) };
+  return { run, play, frame: () => frame, phases: () => phaseRowOf(frame, 0)?.phases.map(({ phase }) => phase) };
 }
 
-const isolate = (member: number): Action => ({ type: 'cut', cause: 'hand', links: linksAmong([1, 2, 3]).filter((link) => link.includes(member)) });
+const isolate = (member: number): Action => ({
+  type: 'cut',
+  cause: 'hand',
+  links: linksAmong([1, 2, 3]).filter((link) => link.includes(member)),
+});
 
 test('a put passes its phases, and has no Forward at the leader', () => {
   const { play, phases } = open(3);
@@ -108,7 +120,14 @@ test('a learner’s acknowledgement and a held one do not count', () => {
   const { play } = open(3);
   play(100, askAt(1, 1, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: true }));
   play(500, { type: 'restart', member: 4 });
-  const hold: Action = { type: 'hold', message: 'MsgAppResp', links: [[2, 1], [3, 1]] };
+  const hold: Action = {
+    type: 'hold',
+    message: 'MsgAppResp',
+    links: [
+      [2, 1],
+      [3, 1],
+    ],
+  };
   expect(play(100, hold, putAt(1, 2, 'a', '1')).at(-1)).toBe('put a stuck replicating 1/2');
 });
 
@@ -117,4 +136,13 @@ test('a joint configuration has two counts', () => {
   play(18, askAt(1, 1, { type: 'memberReplace', id: memberOf(run.kernel, 3).id, peerUrls: ['http://n4:2380'] }));
   play(100, { type: 'crash', member: 2 });
   expect(play(100, putAt(1, 2, 'a', '1')).at(-1)).toBe('put a stuck replicating 2/2 1/2');
+});
+
+test('only the first acknowledgements of an entry are loud', () => {
+  const { play, frame } = open(3);
+  const acks = () => frame().flights.flatMap(({ kind, isRedundant = false }) => (kind === 'ack' ? isRedundant : []));
+  play(15, putAt(1, 1, 'a', '1'));
+  expect(acks()).toEqual([false, false]);
+  play(22);
+  expect(new Set(acks())).toEqual(new Set([true]));
 });

@@ -55,7 +55,7 @@ function play(from?: Checkpoint) {
     if (key === 'ownedFrom') return undefined; // which chunks a list shares with its copy
     return value instanceof Map ? Object.fromEntries(value) : value;
   };
-  const frameAt = (time: number): unknown => JSON.parse(JSON.stringify(project(frames, time), plain));
+  const frameAt = (time: number): unknown => JSON.parse(JSON.stringify({ ...project(frames, time), phaseTable: undefined }, plain));
   return { writer, hash, frameAt, timeline: updateTimeline(timeline, recording) };
 }
 

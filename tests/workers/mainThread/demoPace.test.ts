@@ -13,7 +13,7 @@ import type { PromptHandle } from '../../../src/ui/core/stores/pageState.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { DEFAULT_DRAWN } from '../../../src/ui/core/views/drawnParts.ts';
 import { wordLines } from '../../../src/ui/regions/headline/useStatus.ts';
-import { type Explanation, explain, highestTermLeader } from '../../../src/view/index.ts';
+import { type Explanation, explain, highestTermLeader, phaseRowOf } from '../../../src/view/index.ts';
 import { IS_EXHAUSTIVE } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { consolesOf } from '../../ui/learn/tutorial/inlineApp.ts';
@@ -174,4 +174,16 @@ it('a rewind gives the user the whole time to write to a cut-off leader again', 
   run.seek(afterCut);
   run.play();
   expect((await playUntil(() => times.steppedDown)) - rewoundAt).toBeGreaterThanOrEqual(6);
+});
+
+it('the clock rests for half a second at a commit, with a full tally', async () => {
+  const { run, actions, playUntil, playOn, hasCall } = open(1);
+  await playOn(200);
+  actions.putNext();
+  const resting: unknown[] = [];
+  await playUntil(() => {
+    if (run.state().factor === 0) resting.push(phaseRowOf(run.frame(), 0)?.tally?.counts);
+    return hasCall('ok');
+  });
+  expect(resting).toEqual(Array(Math.ceil(500 / FRAME_MS)).fill([{ have: 3, needed: 3 }]));
 });

@@ -41,6 +41,18 @@ describe('during playback', () => {
     expect(publisher.publishedFrame().time).toBeLessThanOrEqual(current.revision);
   });
 
+  test('in slow motion, constant changes are published within 70 ms, unless the clients are busy', () => {
+    const lastIntervalWith = (workload: object | undefined) => {
+      const { publisher, current, notifiedAt, run } = fakeRun(true);
+      Object.assign(current.frame, { faults: { ...current.frame.faults, workload } });
+      publisher.update({ factor: 1 / 50 });
+      run(3_000);
+      return (notifiedAt.at(-1) ?? 0) - (notifiedAt.at(-2) ?? 0);
+    };
+    expect(lastIntervalWith(undefined)).toBeLessThanOrEqual(70);
+    expect(lastIntervalWith({})).toBeGreaterThanOrEqual(250);
+  });
+
   test('the result of an action is published in the next frame', () => {
     const { publisher, change, notifiedAt, run } = fakeRun(true);
     run(200);

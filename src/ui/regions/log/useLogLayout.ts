@@ -4,6 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import {
   type Frame,
   followedRange,
+  hasBusyClients,
   type IndexRange,
   type LogGrid,
   logGrid,
@@ -18,7 +19,6 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useFrame, useHasChallenge, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import type { Painter } from '../../core/rendering/frameScheduler.ts';
-import { hasBusyClients } from '../../core/useAnimatesChanges.ts';
 import { useNamed } from '../../core/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { drawnGrid } from './drawnGrid.ts';

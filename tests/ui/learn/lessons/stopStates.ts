@@ -14,7 +14,7 @@ import type { Run } from '../../../../src/workers/index.ts';
 /** The frame, with the clients' results, and the state of each member, which is what the Store and the panels query. */
 function stateOf(frame: Frame, digests: readonly string[]): object {
   // These tables are shared by all frames of a run, and hold its later events too.
-  const { texts, revisions, revisionAt, changes, changesAt, stores, statuses, entryOfCall, callIndex, ...own } = frame;
+  const { texts, revisions, revisionAt, changes, changesAt, stores, statuses, entryOfCall, callIndex, phaseTable, ...own } = frame;
   return { ...own, time: 0, digests };
 }
 

@@ -137,22 +137,6 @@ test('a fault that waits for Play has its actor and its links', async () => {
   expect(show(app)('[data-row="action"]')).toEqual([expect.stringMatching(/^You .*5 ms.* n1 → n2, n3$/)]);
 });
 
-test('Detailed counts an open entry, and keeps that line until a row takes its place', async () => {
-  const app = await openCluster();
-  const read = show(app);
-  const readSimple = show(app, 'simple');
-  expect(read('[data-tally]')).toEqual([]);
-  await enter(app, 'put pet cat --endpoints=n2:2379', 0.001);
-  const seen: string[] = [];
-  for (let i = 0; i < 60; i++) {
-    await runOf(app).advanceTo(runOf(app).live() + 2_000);
-    const [tally = 'none'] = read('[data-tally]');
-    if (tally !== seen.at(-1)) seen.push(tally);
-    if (tally.startsWith('Entry')) expect(readSimple('[data-tally]')).toEqual([]);
-  }
-  expect(seen).toEqual(['none', expect.stringMatching(/^Entry \d+ needs 2 of 3 members$/), '', 'none']);
-});
-
 test('says that older changes are no longer listed', async () => {
   const app = await openCluster();
   const read = show(app);

@@ -42,10 +42,10 @@ test('a card follows a put through a follower, and a linearizable get there', as
     'forwarded to n3',
     'waits for a majority',
     'committed',
-    'waiting',
+    'reply on its way',
     'OK · rev 2',
   ]);
-  expect(await type(2, 'get a')).toEqual(['waiting', 'waits for leader n3', 'waiting', '1']);
+  expect(await type(2, 'get a')).toEqual(['waiting', 'waits for leader n3', 'reply on its way', '1']);
 });
 
 test('a request and its response travel on the line, and the response stays marked for a second', async () => {

@@ -1,10 +1,9 @@
 /** The lines from members to their clients' cards, and the request, response or watch event on each. */
 
 import { useRef } from 'react';
-import { hasPassed } from '../../../../view/index.ts';
+import { hasBusyClients, hasPassed } from '../../../../view/index.ts';
 import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
-import { hasBusyClients } from '../../../core/useAnimatesChanges.ts';
 import { useNamed } from '../../../core/useMention.ts';
 import { along, type Point, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';

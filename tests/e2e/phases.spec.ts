@@ -1,0 +1,63 @@
+/** The row of phases leads back through a put and an election, and fits its box. */
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, boxOf, inPage, openPage, runLine, SECOND } from './helpers.ts';
+import { actionButton } from './navigation.ts';
+import { findTextDefects } from './textDefects.ts';
+
+const phase = (page: Page, name: string) => page.locator('[data-phases]').getByRole('button', { name });
+
+test('a click or a key on a phase pauses there, also ahead of the playhead', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { seed: 7, presentation: true });
+  const headline = page.locator('[data-region="statement"]');
+  const row = page.locator('[data-phases]');
+  const stage = page.locator('[data-region="stage"]');
+  await advanceBy(page, 6 * SECOND);
+  await expect(row).toHaveCount(0);
+  const stageBox = await boxOf(stage);
+  await runLine(page, 'put color blue');
+  await expect(row).toHaveAttribute('data-phases', 'done');
+  const place = await boxOf(phase(page, 'Committed'));
+
+  await phase(page, 'Replicate').click();
+  await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(1);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(phase(page, 'Committed')).toHaveAttribute('aria-current', 'step');
+  await expect(headline).toHaveAttribute('data-why', 'onMajority');
+  await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(3);
+  expect([await boxOf(phase(page, 'Committed')), await boxOf(stage)]).toEqual([place, stageBox]);
+  await phase(page, 'Back to live').click();
+  await expect(row).toHaveAttribute('data-phases', 'done');
+
+  await test.step('on a phone, a moving row takes the place of the small line', async () => {
+    await phase(page, 'Replicate').click();
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expect(row).toHaveCount(0);
+    await inPage(page, (run) => {
+      run.setSpeed(1e-9);
+      run.play();
+    });
+    await expect(phase(page, 'Apply and reply')).toBeInViewport({ ratio: 1 });
+    await inPage(page, (run) => {
+      run.pause();
+      run.backToLive();
+    });
+    await page.setViewportSize({ width: 1280, height: 720 });
+  });
+
+  await test.step('the election on the other side of a partition', async () => {
+    await actionButton(page, 'split').click();
+    await advanceBy(page, 4 * SECOND);
+    for (const [name, why] of [
+      ['Timeout', 'timedOut'],
+      ['Pre-vote', 'preVote'],
+      ['Leader', 'wonVotes'],
+    ] as const) {
+      await phase(page, name).click();
+      await expect(headline).toHaveAttribute('data-why', why);
+      await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
+    }
+  });
+});
