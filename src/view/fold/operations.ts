@@ -18,6 +18,9 @@ import type { Fold, FoldContext } from './state.ts';
 
 const MAX_ENDED_REQUESTS = 8;
 
+/** Streams have no end, and the trace does not link a replacement to its two entries. */
+const UNTRACKED_REQUESTS: readonly CallAction['request']['type'][] = ['watch', 'leaseKeepAlive', 'memberReplace'];
+
 const REQUEST_ROWS: ReadonlySet<number> = new Set(
   (['call', 'phase', 'append', 'config', 'commit', 'apply', 'answer', 'end', 'lost', 'messageFault'] as const).map(
     (kind) => ROW_KIND[kind],
@@ -57,7 +60,7 @@ function enter<Operation extends TrackedOperation>(operation: Operation, phase: 
 
 function beginRequest(fold: Fold, { call: id, request, endpoints: [member = 0] }: CallAction): void {
   const call = fold.calls.get(id);
-  if (call === undefined || isWorkloadCall(id) || call.kind === 'watch' || request.type === 'leaseKeepAlive') return;
+  if (call === undefined || isWorkloadCall(id) || UNTRACKED_REQUESTS.includes(request.type)) return;
   const unlessWrite = request.type === 'range' && !request.serializable ? 'read' : 'local';
   const type = ['put', 'delete', 'txn', 'compaction'].includes(call.kind) ? 'write' : unlessWrite;
   const ended = fold.operations.filter((each) => each.type !== 'election' && each.call.state !== 'open');
@@ -163,7 +166,8 @@ function campaignAfter(fold: Fold, before: ElectionOperation | undefined, { kind
   }
   if (member.changedAt < time) return undefined;
   if (phase === 'preVote') return hasSentPreVote(fold, a, time) ? { ...fresh, askedAt: time } : fresh;
-  if (before?.term !== term || isTransfer) return fresh;
+  // With an unsafe disk, a member may campaign for the same term again after a restart.
+  if (before?.term !== term || before.begunAt < member.since || isTransfer) return fresh;
   return before.phase === phase ? undefined : enter(before, phase, time);
 }
 

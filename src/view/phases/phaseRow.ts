@@ -109,8 +109,11 @@ function tallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally 
   if (entry === undefined || leader?.role !== 'leader' || leader.term !== entry.term) return undefined;
   const { term, index } = entry;
   const config = frame.config.isHalfQuorum ? { ...entry.config, isHalfQuorum: true as const } : entry.config;
-  const counts = countsOf(frame, config, (voter) => isCounted(leader, voter, index));
-  return { leader: leader.ordinal, term, index, counts, isCommitted: 'committed' in starts };
+  const isCommitted = 'committed' in starts;
+  // An entry that removes a voter also removes the record of its acknowledgement.
+  const isForgotten = ({ ordinal }: MemberFrame) => isCommitted && !ownConfig(frame, leader).voters.includes(ordinal);
+  const counts = countsOf(frame, config, (voter) => isCounted(leader, voter, index) || isForgotten(voter));
+  return { leader: leader.ordinal, term, index, counts, isCommitted };
 }
 
 function electionRow(frame: Frame, election: ElectionOperation): PhaseRowData {

@@ -19,7 +19,8 @@ const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, m
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
 const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
 /** In slow motion, a change need not wait for the interval, because the log and the members must keep up with the messages. */
-const SLOW_MOTION = { maxSpeed: 1 / 10, minIntervalMs: 60, renderTimeMultiple: 2 };
+const SLOW_MOTION_THROTTLE: Throttle = { minIntervalMs: 60, renderTimeMultiple: 2, maxPauseMs: 50 };
+const MAX_SLOW_MOTION_SPEED = 1 / 10;
 /** The run is busy after this many consecutive ticks with a change. */
 const BUSY_TICK_COUNT = 12;
 /** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */
@@ -54,6 +55,10 @@ export interface StatePublisher {
   onAnimationFrame(nowMs: number, hasInput?: boolean): void;
   /** Number of ticks so far. */
   tickCount(): number;
+}
+
+function intervalOf({ minIntervalMs, renderTimeMultiple, maxPauseMs }: Throttle, renderMs: number): number {
+  return Math.max(minIntervalMs, Math.min(renderMs + maxPauseMs, renderTimeMultiple * renderMs));
 }
 
 /** @param current returns the frame to draw in a state, and its revision */
@@ -146,17 +151,14 @@ export function createStatePublisher(
     onAnimationFrame(nowMs, hasInput = false) {
       // The first animation frame after a tick starts when the page has finished rendering that tick.
       if (isFirstFrameAfterTick) {
-        const { minIntervalMs, renderTimeMultiple, maxPauseMs } =
-          changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE;
         renderMs = nowMs - lastTickMs;
-        intervalMs = Math.max(minIntervalMs, Math.min(renderMs + maxPauseMs, renderTimeMultiple * renderMs));
+        intervalMs = intervalOf(changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE, renderMs);
       }
       isFirstFrameAfterTick = false;
       const inputWaitMs = hasInput && intervalMs > MAX_INPUT_WAIT_MS ? MAX_INPUT_WAIT_MS : 0;
       const latest = current(state);
-      const isSlow = state.factor <= SLOW_MOTION.maxSpeed && !hasBusyClients(latest.frame);
-      const earlyMs = Math.max(SLOW_MOTION.minIntervalMs, SLOW_MOTION.renderTimeMultiple * renderMs);
-      const waitMs = isSlow && latest.revision !== state.revision ? Math.min(earlyMs, intervalMs) : intervalMs;
+      const isSlow = state.factor <= MAX_SLOW_MOTION_SPEED && !hasBusyClients(latest.frame);
+      const waitMs = isSlow && latest.revision !== state.revision ? intervalOf(SLOW_MOTION_THROTTLE, renderMs) : intervalMs;
       if (state.playing && nowMs - lastTickMs < waitMs + inputWaitMs) return;
       lastTickMs = nowMs;
       ticks++;

@@ -268,6 +268,22 @@ test('a question hides its answer in the render that shows it', async () => {
   expect(secrets()).toBe(0);
 });
 
+test.each([
+  ['question', ask],
+  ['challenge', challenge],
+])('a %s hides the row of phases and the tally', async (_, begin) => {
+  const app = await openCluster();
+  const consoles = consolesOf(app).getState();
+  for (const line of ['fault isolate 2', 'put pet fox --endpoints=n1:2379']) {
+    consoles.submit(consoles.activateIdle(), line);
+    await pass(app, 0.1);
+  }
+  const read = showPage(app);
+  expect((await read()).match(/data-(phases|tally)=/g)).toHaveLength(2);
+  await begin(app);
+  expect(await read()).not.toMatch(/data-(phases|tally)=/);
+});
+
 test.each(['timeline', 'events', 'history'] as const)('a question in the past hides what follows it (%s)', async (view) => {
   const app = await openCluster();
   const question = { ...ask(app), at: 1_999_000 };

@@ -51,13 +51,16 @@ function checkTallies(run: Run, rows: readonly Row[], { id, entry, starts }: Req
     const ownDisk = (run.frame().members[leader - 1]?.durableIndex ?? 0) >= index;
     const most = new Set(arrived.map(({ a }) => a)).size + Number(ownDisk);
     expect(Math.max(...tally.counts.map(({ have }) => have)), `${id} at ${time}`).toBeLessThanOrEqual(most);
-    expect(tally.counts.every(({ have, needed }) => have === needed), `${id} at ${time}`).toBe(time === starts.committed);
+    expect(
+      tally.counts.every(({ have, needed }) => have === needed),
+      `${id} at ${time}`,
+    ).toBe(time === starts.committed);
     return true;
   }).length;
 }
 
 test.each([
-  ['random', randomRun, seedsOf(8)],
+  ['random', randomRun, seedsOf(8, [10, 23, 41])],
   ['staged', stagedRun, seedsOf(1)],
 ] as const)('%s runs', (_, draw, seeds) => {
   const seen = new Set<string>();
@@ -67,18 +70,25 @@ test.each([
     const run = openInlineRun(scenario, journal, end);
     const operations = [...run.frame().phaseTable.values()];
     const wins = rows.filter((row) => isRole(row, ROLE_CODE.StateLeader) && !RoleRow.isRepeated(row));
-    expect(wins.filter(({ time }) => !operations.some(({ starts }) => starts.leader === time)), `seed ${seed}`).toEqual([]);
+    expect(
+      wins.filter(({ time }) => !operations.some(({ starts }) => starts.leader === time)),
+      `seed ${seed}`,
+    ).toEqual([]);
     for (const operation of operations) {
       const name = `seed ${seed}, ${operation.id}`;
       for (const each of rowOf(run.frame(), operation).phases) {
         const { phase, from } = each;
         if (from === undefined) continue;
         seen.add(phase);
-        expect(rows.some((row) => row.time === from && begins(row, phase, operation)), `${name}: ${phase}`).toBe(true);
+        expect(
+          rows.some((row) => row.time === from && begins(row, phase, operation)),
+          `${name}: ${phase}`,
+        ).toBe(true);
         expect(middleOfPhase(each, end), name).toBeGreaterThanOrEqual(from);
       }
       if (operation.type === 'election' || operation.type === 'local') continue;
-      if (operation.call.state === 'ok') expect(operation.phase, name).toBe(operation.type === 'write' ? 'answered' : 'reading');
+      const hasWaited = operation.call.state === 'ok' && !scenario.unsafe?.includes('answer-before-commit');
+      if (hasWaited) expect(operation.phase, name).toBe(operation.type === 'write' ? 'answered' : 'reading');
       tallies += checkTallies(run, rows, operation);
     }
     expect([...run.frame().phaseTable.values()], 'a rewind leaves the table as it is').toEqual(operations);

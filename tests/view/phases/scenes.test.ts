@@ -60,6 +60,11 @@ test('a put passes its phases, and has no Forward at the leader', () => {
   expect(phases()).toEqual(['replicating', 'committed', 'answered']);
 });
 
+test('a write that is answered before its commit has no row', () => {
+  const { play } = open(3, { unsafe: ['answer-before-commit'] });
+  expect(play(60, putAt(2, 1, 'a', '1'))).toEqual(['none']);
+});
+
 test('only a linearizable read has phases', () => {
   const { play } = open(3);
   expect(play(60, askAt(2, 1, { type: 'memberList', linearizable: true }))).toMatchInlineSnapshot(`
