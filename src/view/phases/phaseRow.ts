@@ -110,6 +110,8 @@ function tallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally 
   const { term, index } = entry;
   const config = frame.config.isHalfQuorum ? { ...entry.config, isHalfQuorum: true as const } : entry.config;
   const isCommitted = 'committed' in starts;
+  // A later leader may commit the entry before this one has stepped down.
+  if (isCommitted && leader.commitIndex < index) return undefined;
   // An entry that removes a voter also removes the record of its acknowledgement.
   const isForgotten = ({ ordinal }: MemberFrame) => isCommitted && !ownConfig(frame, leader).voters.includes(ordinal);
   const counts = countsOf(frame, config, (voter) => isCounted(leader, voter, index) || isForgotten(voter));

@@ -50,10 +50,12 @@ function checkTallies(run: Run, rows: readonly Row[], { id, entry, starts }: Req
     const arrived = acks.filter((row) => !SendRow.isLost(row) && row.time + SendRow.latency(row) <= time);
     const ownDisk = (run.frame().members[leader - 1]?.durableIndex ?? 0) >= index;
     const most = new Set(arrived.map(({ a }) => a)).size + Number(ownDisk);
-    expect(Math.max(...tally.counts.map(({ have }) => have)), `${id} at ${time}`).toBeLessThanOrEqual(most);
+    expect(Math.max(...tally.counts.map(({ have }) => have)), `seed ${run.scenario.seed}, ${id} at ${time}`).toBeLessThanOrEqual(
+      most,
+    );
     expect(
       tally.counts.every(({ have, needed }) => have === needed),
-      `${id} at ${time}`,
+      `seed ${run.scenario.seed}, ${id} at ${time}`,
     ).toBe(time === starts.committed);
     return true;
   }).length;
