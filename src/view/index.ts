@@ -134,7 +134,7 @@ export {
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
 export type { EntryTally, MajorityCounts, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
-export { explainVisit, middleOfPhase, type PhaseVisit, visitedRow } from './phases/visitPhase.ts';
+export { explainVisit, type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {
   DB_FILE,
   DEFAULT_INITIAL_CLUSTER,

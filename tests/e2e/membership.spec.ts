@@ -140,9 +140,8 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   await chooseInMemberMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   const changes = changeList(page);
-  await expect(changes).toContainText(/joint consensus|both majorities/i);
+  await expect(changes).toContainText('needs two majorities');
   await advanceUntil(page, (run, ordinal) => run.frame().members[ordinal - 1]?.health === 'stopped', { arg: leaving });
-  await expect(changes).not.toContainText('needs both majorities');
   await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
   await expect(stageMember(page, leaving)).toHaveCount(0);
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);

@@ -1,7 +1,7 @@
 /** The row of phases leads back through a put and an election, and fits its box. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, boxOf, inPage, openPage, runLine, SECOND } from './helpers.ts';
+import { advanceBy, boxOf, inPage, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
@@ -31,14 +31,18 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
   await phase(page, 'Back to live').click();
   await expect(row).toHaveAttribute('data-phases', 'done');
 
-  await test.step('on a phone, a moving row takes the place of the small line', async () => {
+  await test.step('on a phone, the row takes the place of one line', async () => {
     await phase(page, 'Replicate').click();
     await page.setViewportSize({ width: 390, height: 664 });
-    await expect(row).toHaveCount(0);
+    await page.getByRole('button', { name: 'Done' }).click();
+    await expect(headline.getByRole('heading')).toHaveCount(0);
+    await phase(page, 'Committed').click();
+    await expect(headline.locator('p[data-mode]')).toContainText('is committed');
     await inPage(page, (run) => {
       run.setSpeed(1e-9);
       run.play();
     });
+    await expect(headline.getByRole('heading')).toBeVisible();
     await expect(phase(page, 'Apply and reply')).toBeInViewport({ ratio: 1 });
     await inPage(page, (run) => {
       run.pause();
@@ -60,4 +64,14 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
       await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
     }
   });
+});
+
+test('after a timeout, the stuck phase leads back to the acknowledgements that the old leader had', async ({ page }) => {
+  await openPage(page, { seed: 7 });
+  await advanceBy(page, 6 * SECOND);
+  await actionButton(page, 'split').click();
+  await typeLine(page, 'put color blue --endpoints=n3:2379');
+  await advanceBy(page, 7 * SECOND);
+  await phase(page, 'Replicate').click();
+  await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(2);
 });

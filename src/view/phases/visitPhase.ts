@@ -18,9 +18,16 @@ export interface PhaseVisit {
   readonly time: number;
 }
 
-/** A phase that has not ended lasts until `live`. A write may be committed after its request has ended. */
-export function middleOfPhase({ from = 0, until }: RowPhase, live: number): number {
-  return Math.max(from, Math.floor((from + (until ?? live)) / 2));
+/** A round trip and an fsync take at most this many steps. */
+const STEPS_PER_PHASE = 3;
+
+/**
+ * Returns the middle of a phase. A phase that is stuck is shown as soon as its replies are due, because by its middle the leader may
+ * have changed. A write may be committed after its request has ended.
+ */
+export function visitTimeOf({ from = 0, until }: RowPhase, live: number, { slowestStep }: Frame['timing']): number {
+  const half = Math.floor(((until ?? live) - from) / 2);
+  return from + Math.max(0, Math.min(half, STEPS_PER_PHASE * slowestStep));
 }
 
 /** Several phases can share an instant, so the chosen one is made the current one. */

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { MESSAGE_CODE, ROLE_CODE, ROW_KIND, RoleRow, type Row, SendRow } from '../../../src/sim/index.ts';
 import type { OperationPhase, RequestOperation, TrackedOperation } from '../../../src/view/frame/operations.ts';
-import { middleOfPhase, visitedRow } from '../../../src/view/index.ts';
+import { visitedRow, visitTimeOf } from '../../../src/view/index.ts';
 import { rowOf } from '../../../src/view/phases/phaseRow.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { seedsOf } from '../../scale.ts';
@@ -86,7 +86,7 @@ test.each([
           rows.some((row) => row.time === from && begins(row, phase, operation)),
           `${name}: ${phase}`,
         ).toBe(true);
-        expect(middleOfPhase(each, end), name).toBeGreaterThanOrEqual(from);
+        expect(visitTimeOf(each, end, run.frame().timing), name).toBeGreaterThanOrEqual(from);
       }
       if (operation.type === 'election' || operation.type === 'local') continue;
       const hasWaited = operation.call.state === 'ok' && !scenario.unsafe?.includes('answer-before-commit');

@@ -13,12 +13,12 @@ import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToas
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { usePhaseRow } from '../../core/usePhaseRow.ts';
+import { usePhaseVisit } from '../../core/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
 import { PhaseRow } from './PhaseRow.tsx';
 import { useOverflowCount } from './useOverflowCount.ts';
-import { usePhaseVisit } from './usePhaseVisit.ts';
 import { useStatus, wordLines } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
@@ -32,6 +32,9 @@ const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch)/;
 
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3 };
+
+/** The stylesheet has this many smaller sizes of type for a box. */
+const TYPE_STEPS = 3;
 
 export interface HeadlineProps {
   /**
@@ -57,8 +60,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const messages = useMessages();
   const { chrome, diagnoses } = messages;
   const run = useRun();
-  const [visit, goToPhase] = usePhaseVisit();
-  const row = usePhaseRow((each) => each, visit);
+  const visit = usePhaseVisit();
+  const row = usePhaseRow((each) => each);
   const isMoving = useRunState(({ playing }) => playing && row?.status === 'moving');
   const status = useStatus(!hasList, visit);
   const { explanation, announcement, userTexts = [] } = status;
@@ -98,15 +101,20 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   const wantedReason = mode === 'none' ? statusReason : toolHints[mode];
   const wantsRow = row !== undefined && showsReason && mode === 'none' && !(form === 'brief' && showsToast);
 
-  // A box that is too full takes smaller type, in three steps. A fourth step leaves out the row or the small line.
-  const content = JSON.stringify([status.statement, wantedReason, pendingText, atLive, wantsRow]);
-  const overflowCount = useOverflowCount(box, content, wantsRow ? 4 : 3);
-  const hasRoomForBoth = isWhyInline && (overflowCount < 4 || visit !== undefined);
+  // A box that is too full takes smaller type, step by step. If the row still does not fit, one of the three lines is left out, and
+  // the steps start again. The large line does not shrink for a row that has stopped.
+  const isRowActive = visit !== undefined || row?.status === 'moving' || row?.status === 'waiting';
+  const stepsWithRow = wantsRow ? (isRowActive ? TYPE_STEPS : 1) : 0;
+  const content = JSON.stringify([status.statement, wantedReason, pendingText, atLive, stepsWithRow]);
+  const overflowCount = useOverflowCount(box, content, stepsWithRow + TYPE_STEPS);
+  const hasRoomForAll = isWhyInline && overflowCount <= stepsWithRow;
+  const hidesStatement = wantsRow && visit !== undefined && !hasRoomForAll && (isBox || form === 'compact');
+  const hasRoomForBoth = hasRoomForAll || hidesStatement;
   const isLineFree = wantedReason === '' && !pendingText && form !== 'brief';
   const hasRow = wantsRow && (hasRoomForBoth || isMoving || isLineFree);
   const reason = hasRow && !hasRoomForBoth ? '' : wantedReason;
   // A small headline has room for one of the row, the links and, if it is brief, the toast.
-  const hasLinks = !(isSmall && hasRow) && !(form === 'brief' && showsToast);
+  const hasLinks = (hasRoomForBoth || !(isSmall && hasRow)) && !(form === 'brief' && showsToast);
 
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
   const leadership = JSON.stringify(explanation?.leaderStatus);
@@ -119,7 +127,8 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   return (
     <header
       ref={isBox ? setBox : undefined}
-      data-overflows={Math.min(overflowCount, 3)}
+      data-overflows={overflowCount > stepsWithRow ? overflowCount - stepsWithRow : overflowCount}
+      data-hides-statement={hidesStatement || undefined}
       data-has-row={hasRow || undefined}
       data-has-toast={showsToast || undefined}
       className={styles.headline}
@@ -170,7 +179,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
           {hasToast && <Toasts className={styles.toast} />}
         </div>
       </div>
-      {hasRow && <PhaseRow className={styles.phases} row={row} onVisit={goToPhase} />}
+      {hasRow && <PhaseRow className={styles.phases} row={row} />}
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}
       {actions && (
         <div key={String(explanation === undefined)} className={styles.actions}>

@@ -1,7 +1,8 @@
 /** The row that shows where a request or an election stands. Each phase that has happened is a button that pauses there. */
-import type { PhaseRowData, RowPhase } from '../../../view/index.ts';
+import type { PhaseRowData } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
+import { useGoToPhase } from '../../core/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './PhaseRow.module.css';
@@ -9,14 +10,14 @@ import styles from './PhaseRow.module.css';
 interface PhaseRowProps {
   readonly row: PhaseRowData;
   readonly className: string | undefined;
-  readonly onVisit: (operation: string, phase: RowPhase) => void;
 }
 
 const MARKS = { stuck: '!', abandoned: '?', failed: '✕' } as const;
 
-export function PhaseRow({ row, className, onVisit }: PhaseRowProps) {
+export function PhaseRow({ row, className }: PhaseRowProps) {
   const { phases: texts, chrome, quorum } = useMessages();
   const run = useRun();
+  const goToPhase = useGoToPhase();
   const atLive = useRunState((state) => state.atLive);
   const isSimple = !useDrawn().card;
   const { status, phases } = row;
@@ -38,7 +39,7 @@ export function PhaseRow({ row, className, onVisit }: PhaseRowProps) {
           aria-current={i === current ? 'step' : undefined}
           aria-disabled={each.from === undefined}
           tabIndex={each.from === undefined ? -1 : 0}
-          onClick={() => each.from !== undefined && onVisit(row.id, each)}
+          onClick={() => each.from !== undefined && goToPhase(row.id, each)}
         >
           {i === current && mark && (
             <span className={styles.mark} role="img" aria-label={texts.marks[mark]}>

@@ -59,7 +59,8 @@ const COST = {
   nameOnly: 9,
   hiddenMark: 4,
   onOtherLink: 4,
-  behindWall: 3,
+  // While playing, there is no time to follow the label's line, so the message would seem to have crossed.
+  behindWall: { playing: Number.POSITIVE_INFINITY, paused: 3 },
   lostCopy: 2,
   change: 1,
 } as const;
@@ -129,7 +130,7 @@ export function placeFlightLabel(
             (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
             COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
             COST.onOtherLink * Math.sqrt(crossed.length) +
-            (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall : 0);
+            (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall[mode] : 0);
           cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
           if (cost >= bestCost) break;
         }

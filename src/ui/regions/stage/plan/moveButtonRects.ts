@@ -13,11 +13,17 @@ const TURNS = Array.from({ length: 32 }, (_, i) => ((i % 2 === 0 ? -i : i + 1) *
 /** `share` is the distance of a button's centre from the rim, in button sizes. */
 const CANDIDATES = TURNS.flatMap((turn) => [0.55, 0.7, 0.85].map((share) => ({ turn, share })));
 
+interface MoveButtonRect extends Rect {
+  readonly ordinal: number;
+  /** The direction from the member to its button, in radians. */
+  readonly angle: number;
+}
+
 /**
  * Each button is on its member's rim, where it covers the least of all members, their labels and the
  * other buttons. It faces the middle if it can, because clients are outside the ring.
  */
-export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & { readonly ordinal: number })[] => {
+export const moveButtonRects = memoize((layout: StageLayout): readonly MoveButtonRect[] => {
   const { members, outer } = layout;
   const middle = meanOf(members);
   const square = (centre: Point, size: number) => rectAround(centre, { width: size, height: size });
@@ -33,8 +39,10 @@ export const moveButtonRects = memoize((layout: StageLayout): readonly (Rect & {
     Math.round(occupied.reduce((sum, other) => sum + overlapArea(rect, other), rect.width * rect.height - overlapArea(rect, box)));
   return members.map((place) => {
     const inwards = Math.atan2(middle.y - place.y, middle.x - place.x);
-    const at = (angle: number, distance: number) =>
-      square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size);
+    const at = (angle: number, distance: number) => ({
+      ...square({ x: place.x + distance * Math.cos(angle), y: place.y + distance * Math.sin(angle) }, size),
+      angle,
+    });
     let button = at(inwards, outer);
     let least = Number.POSITIVE_INFINITY;
     for (const { turn, share } of CANDIDATES) {

@@ -1,4 +1,6 @@
 /** The button at each member that moves it to the other side of a partition. */
+
+import type { CSSProperties } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -56,7 +58,7 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
           ref={roving.refFor(id)}
           type="button"
           className={styles.move}
-          style={{ left: x, top: y, width, height }}
+          style={{ left: x, top: y, width, height, '--angle': `${place.angle.toFixed(2)}rad` } as CSSProperties} // the type omits custom properties
           tabIndex={roving.tabbable === id ? 0 : -1}
           title={messages.moveToOtherSide(`n${id}`)}
           aria-label={messages.moveToOtherSide(`n${id}`)}
