@@ -134,6 +134,8 @@ export function inspectRing(page: Page): Promise<RingReport> {
       const lines = element.matches('[data-fault-label], [data-client-at], [data-member-value]') ? walls : [...walls, ...links];
       if (lines.some((line) => pointsOf(line).some((at) => distanceFrom(label, at) === 0)))
         problems.push(`a line runs through ${name}`);
+      // A card that has no room on its member's side names that member.
+      if (element.matches('[data-client-at]') && element.textContent.includes(`→ n${label.owner}`)) continue;
       const from = members.find((member) => member.name === label.owner);
       const way = from === undefined ? [] : pointsOf({ from, to: { x: (left + right) / 2, y: (top + bottom) / 2 } });
       if (walls.some((wall) => way.some((at) => distance(wall, at) < 1))) problems.push(`${name} is behind a wall`);

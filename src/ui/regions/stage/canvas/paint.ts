@@ -191,6 +191,9 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, heading, count }:
 }
 
 function paintCount(pen: StagePen, scene: StageScene, { x, y, width, height }: Rect, count: number): void {
+  // The background keeps a link from running through the number.
+  pen.fillStyle = scene.backgroundAt({ x, y });
+  pen.fillRect(x, y, width, height);
   pen.fillStyle = scene.palette.foreground;
   pen.font = `600 ${height}px ${scene.palette.mono}`;
   pen.textAlign = 'center';

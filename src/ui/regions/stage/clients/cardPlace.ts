@@ -40,6 +40,7 @@ export interface CardPlace extends Rect {
 /** From a member to its card, em. */
 const DISTANCES = [2.5, 1.8, 4, 6];
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
+const CANDIDATES = DISTANCES.flatMap((ems) => DIRECTIONS.map((direction) => ({ direction, ems })));
 export const FLAWS = {
   none: 0,
   /** The card is not on its usual side of its member. */
@@ -50,6 +51,8 @@ export const FLAWS = {
   astray: 2,
   /** It has no line, and names its member instead. */
   detached: 5,
+  /** It is detached, and its member's side of a wall has no room. */
+  behindWall: 7,
 } as const;
 
 function obstaclesOf({ member, isFinished }: CardOwner, scene: CardScene, cards: readonly CardPlace[]) {
@@ -70,10 +73,13 @@ function obstaclesOf({ member, isFinished }: CardOwner, scene: CardScene, cards:
 export function detachedPlace(size: Box, card: CardOwner, scene: CardScene, cards: readonly CardPlace[]): CardPlace | undefined {
   const { owner, links, covered, isFree } = obstaclesOf(card, scene, cards);
   const rects = gridOver(scene.layout.box, size, (rect) => (owner ? distanceTo(rect, owner) : rect.x + rect.y));
-  const outside = rects.find((rect) => isFree(rect, owner) && covered(rect, links) === 0);
-  const rect = outside ?? rects.find((each) => isFree(each));
-  const flaw = outside ? FLAWS.none : FLAWS.inside;
-  return rect && { ...rect, flaw: owner ? FLAWS.detached : flaw };
+  for (const side of owner ? [owner, undefined] : [undefined]) {
+    const outside = rects.find((rect) => isFree(rect, side) && covered(rect, links) === 0);
+    const rect = outside ?? rects.find((each) => isFree(each, side));
+    const flaw = side ? FLAWS.detached : FLAWS.behindWall;
+    if (rect) return { ...rect, flaw: (owner ? flaw : FLAWS.none) + (outside ? FLAWS.none : FLAWS.inside) };
+  }
+  return undefined;
 }
 
 /** Undefined if there is none. @param cards those that are placed already */
@@ -87,40 +93,44 @@ export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: r
   const side = Math.abs(owner.x - middle.x) < 2 ? 0.1 * (-1) ** (card.rank ?? 0) : Math.sign(owner.x - middle.x);
   let best: CardPlace | undefined;
   let least = Number.POSITIVE_INFINITY;
-  for (const ems of DISTANCES)
-    for (const direction of DIRECTIONS) {
-      const offset = offsetOf(size, direction, reachOf(layout) + ems * layout.smallFontSize);
-      const rect = keepInside(rectAround({ x: owner.x + offset.x, y: owner.y + offset.y }, size), box);
-      const distance = distanceTo(rect, owner);
-      const nearCost =
-        Math.abs((distance - reachOf(layout)) / fontSize - (DISTANCES[0] ?? 0)) / 2 +
-        1 -
-        side * direction[0] +
-        1.5 * Math.abs(direction[1]);
-      const isInside = side * direction[0] < -0.3 || (members.length > 2 && inside(members, centreOf(rect)));
-      if (nearCost >= least || !isFree(rect, owner)) continue;
-      const line = lineTo(rect, owner, layout);
-      if (line === undefined) continue;
-      const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
-      const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
-      const isCrossed = lines.some((other) => crossing(line, other) !== undefined);
-      if (isCrossed || !isLineClear(line, owner, { layout, walls, labels })) continue;
-      const flaw = Math.max(
-        Math.abs(side) < 1 && side * (centreOf(rect).x - owner.x) < 0 ? FLAWS.otherSide : FLAWS.none,
-        isInside || covered(rect, links) > 0 ? FLAWS.inside : FLAWS.none,
-        isAstray ? FLAWS.astray : FLAWS.none,
-      );
-      const cost =
-        1_000 * flaw +
-        nearCost +
-        3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +
-        covered(rect, links) +
-        8 * covered(rect, cutLinks);
-      if (cost < least) {
-        best = { ...rect, line: [line.from, line.to], flaw };
-        least = cost;
-      }
+  // Below an island's label, the only room may be right above the member's role.
+  const aboveRole = {
+    direction: polar(1, 0),
+    ems: (owner.y - roleRect(layout, owner).y - reachOf(layout) + 0.5) / layout.smallFontSize,
+  };
+  for (const { direction, ems } of [...CANDIDATES, aboveRole]) {
+    const offset = offsetOf(size, direction, reachOf(layout) + ems * layout.smallFontSize);
+    const rect = keepInside(rectAround({ x: owner.x + offset.x, y: owner.y + offset.y }, size), box);
+    const distance = distanceTo(rect, owner);
+    const nearCost =
+      Math.abs((distance - reachOf(layout)) / fontSize - (DISTANCES[0] ?? 0)) / 2 +
+      1 -
+      side * direction[0] +
+      1.5 * Math.abs(direction[1]);
+    const isInside = side * direction[0] < -0.3 || (members.length > 2 && inside(members, centreOf(rect)));
+    if (nearCost >= least || !isFree(rect, owner)) continue;
+    const line = lineTo(rect, owner, layout);
+    if (line === undefined) continue;
+    const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
+    const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
+    const isCrossed = lines.some((other) => crossing(line, other) !== undefined);
+    if (isCrossed || !isLineClear(line, owner, { layout, walls, labels })) continue;
+    const flaw = Math.max(
+      Math.abs(side) < 1 && side * (centreOf(rect).x - owner.x) < 0 ? FLAWS.otherSide : FLAWS.none,
+      isInside || covered(rect, links) > 0 ? FLAWS.inside : FLAWS.none,
+      isAstray ? FLAWS.astray : FLAWS.none,
+    );
+    const cost =
+      1_000 * flaw +
+      nearCost +
+      3 * Number(rectCrossesSegment(roleRect(layout, owner), line)) +
+      covered(rect, links) +
+      8 * covered(rect, cutLinks);
+    if (cost < least) {
+      best = { ...rect, line: [line.from, line.to], flaw };
+      least = cost;
     }
+  }
   return best;
 }
 

@@ -42,6 +42,7 @@ const MIN_WIDTH = 8.75;
 const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall: boolean })[] = [
   { ems: 15, isSmall: false, wraps: true, rows: 3 },
   { ems: 11, isSmall: false, wraps: true, rows: 3 },
+  { ems: 12, isSmall: true, wraps: true, rows: 3 },
   { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 3 },
   { ems: 10, isSmall: true, wraps: false, rows: 3 },
   { ems: 12, isSmall: true, wraps: false, rows: 2 },
@@ -143,20 +144,23 @@ function largestCard(
 ): PlacedCard | undefined {
   const { layout } = scene;
   const small = smallFont(layout);
-  // A larger form may be astray only if the smallest one is.
-  const limit = (reserved?.flaw ?? 0) >= FLAWS.astray ? FLAWS.detached : FLAWS.astray;
+  const leastFlaw = reserved?.flaw ?? FLAWS.none;
+  const isDetached = leastFlaw >= FLAWS.detached;
+  const named = isDetached ? withEndpoint(view) : view;
+  const findPlace = isDetached ? detachedPlace : bestPlace;
+  // A larger form may be astray or behind a wall only if the smallest one is.
+  const limit = [FLAWS.astray, FLAWS.behindWall].find((flaw) => flaw > leastFlaw) ?? Number.POSITIVE_INFINITY;
   let best: PlacedCard | undefined;
   for (const form of FORMS) {
     // A whole card inside the ring is better than a shortened one outside it.
     if (best !== undefined && (best.flaw === FLAWS.none || !form.wraps)) break;
     const font = form.isSmall ? small : layout;
-    const rows = cardRows(view, form.ems * font.fontSize, form, font);
+    const rows = cardRows(named, form.ems * font.fontSize, form, font);
     const width = Math.max(MIN_WIDTH * font.fontSize, ...rows.map((row) => rowWidth(row, font)));
-    const place = bestPlace({ width, height: heightOf(rows.length, font) }, view, scene, others);
+    const place = findPlace({ width, height: heightOf(rows.length, font) }, view, scene, others);
     if (place !== undefined && place.flaw < (best?.flaw ?? limit)) best = { ...place, view, rows, font };
   }
   if (best !== undefined || reserved === undefined) return best;
-  const named = reserved.flaw === FLAWS.detached ? withEndpoint(view) : view;
   const three = cardRows(named, reserved.width, { wraps: false, rows: 3 }, small);
   const rows =
     heightOf(three.length, small) <= reserved.height ? three : cardRows(named, reserved.width, { wraps: false, rows: 2 }, small);

@@ -98,9 +98,13 @@ export function islandLabel(
   const linesTop = hasListBelow ? Math.min(...own.map(({ y }) => y)) - fontSize / 2 : box.height;
   const costOf = (rect: Rect) => distanceCostOf(rect) + (rect.y + rect.height > linesTop ? box.width : 0);
   const buttons = moveButtonRects(layout);
+  // Halfway above an isolated member, a wide label would take the only room for a client's card.
+  const blocksCard = ({ x, y, width }: Rect) =>
+    island.walled && own.length === 1 && y > line && own.every((place) => y < place.y && x < place.x && place.x < x + width);
   function* candidates() {
     for (const [form, width, height] of forms)
       for (const rect of gridOver(box, { width, height }, costOf)) {
+        if (form === 'line' && blocksCard(rect)) continue;
         const isOwn = island.walled
           ? inside(island.polygon ?? [], centreOf(rect))
           : distanceFrom(own, rect) < distanceFrom(others, rect);
