@@ -24,7 +24,7 @@ import { type FlightLabel, labelRectAt, paintLabel, paintLeaderLine } from './pa
 import { paintRings } from './timerRings.ts';
 
 /** The 2D context of the stage's canvas. */
-export type StagePen = Pen & Pick<CanvasRenderingContext2D, 'setTransform' | 'clearRect'>;
+export type StagePen = Pen & Pick<CanvasRenderingContext2D, 'setTransform' | 'clearRect' | 'fillRect'>;
 
 export interface StagePalette extends Omit<StageColours, 'hues' | 'fills' | 'shaded'> {
   /** Stroke and fill colours of a term. */
