@@ -49,7 +49,7 @@ test('a blocked leader is named in the headline, the quorum card, the hint and t
 test('blocked followers are not reported as down or cut off, and a restart ends the block', () => {
   const { run, at } = sceneOf(stall(2), stall(3), stall(4), putAt(1, 1, 'a', '1'));
   const frame = at(300);
-  expect(textOf(frame)).toContain('n2, n3 and n4 wait for a stalled fsync.');
+  expect(textOf(frame)).toContain('n2, n3 and n4 wait for a stalled fsync, which blocks Raft messages');
   expect(textOf(frame, ['needed'])).toContain('Too few voters are left for a quorum.');
   for (const action of [{ type: 'crash', member: 2 } as const, { type: 'restart', member: 2 } as const]) actInline(run, action);
   expect(textOf(at(301), ['statement', 'hint'])).not.toMatch(/n2, n3 and n4/);

@@ -22,8 +22,8 @@ export interface PhaseVisit {
 const STEPS_PER_PHASE = 3;
 
 /**
- * Returns the middle of a phase. A phase that is stuck is shown as soon as its replies are due, because by its middle the leader may
- * have changed. A write may be committed after its request has ended.
+ * Returns the middle of a phase. A phase that is stuck is shown as soon as its replies are due, because by its middle the leader
+ * may have changed. A write may be committed after its request has ended.
  */
 export function visitTimeOf({ from = 0, until }: RowPhase, live: number, { slowestStep }: Frame['timing']): number {
   const half = Math.floor(((until ?? live) - from) / 2);

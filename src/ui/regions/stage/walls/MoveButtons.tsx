@@ -58,7 +58,8 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
           ref={roving.refFor(id)}
           type="button"
           className={styles.move}
-          style={{ left: x, top: y, width, height, '--angle': `${place.angle.toFixed(2)}rad` } as CSSProperties} // the type omits custom properties
+          // The type omits custom properties.
+          style={{ left: x, top: y, width, height, '--angle': `${place.angle.toFixed(2)}rad` } as CSSProperties}
           tabIndex={roving.tabbable === id ? 0 : -1}
           title={messages.moveToOtherSide(`n${id}`)}
           aria-label={messages.moveToOtherSide(`n${id}`)}
