@@ -44,6 +44,7 @@ const FORMS: readonly (CardForm & { readonly ems: number; readonly isSmall: bool
   { ems: 11, isSmall: false, wraps: true, rows: 3 },
   { ems: 11, isSmall: true, wraps: true, rows: 3 },
   { ems: MIN_WIDTH, isSmall: true, wraps: true, rows: 3 },
+  { ems: 12, isSmall: true, wraps: false, rows: 3 },
   { ems: 10, isSmall: true, wraps: false, rows: 3 },
   { ems: 12, isSmall: true, wraps: false, rows: 2 },
 ];
