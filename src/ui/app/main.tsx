@@ -17,6 +17,7 @@ import {
   type Run,
 } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { listenForDrags } from '../core/drag.ts';
 import { installFocusRecovery } from '../core/focusRecovery.ts';
 import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
@@ -53,6 +54,7 @@ import { readUrlParams, resumesStoredRun } from './urlParams.ts';
 const PRECACHE_DELAY_MS = 4_000;
 
 blockInputMethodKeys();
+listenForDrags();
 supportPageTranslation(document.body);
 enableFormsInFrame();
 window.addEventListener('beforeprint', preparePrinting);

@@ -4,6 +4,7 @@
  */
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
+import { startDrag } from '../core/drag.ts';
 import { useSettings } from '../core/hooks.ts';
 import type { ResizableRegion } from '../core/stores/settings.ts';
 import { applyRegionSize, applyRegionSizes } from '../core/theme/applyTheme.ts';
@@ -27,7 +28,6 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const handle = useRef<HTMLHRElement>(null);
   const [size, setSize] = useState(MIN_SIZE[region]);
   const [layoutSize, setLayoutSize] = useState(0);
-  const dragStart = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
 
   useEffect(() => {
     const parent = handle.current?.parentElement;
@@ -49,9 +49,20 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
     const clamped = requested === undefined || parent == null ? requested : Math.min(requested, Math.round(extent(parent, side)));
     settings.getState().resize(region, clamped === undefined ? undefined : Math.max(MIN_SIZE[region], clamped));
   };
-  const sizeAt = (event: PointerEvent) => {
-    const { at, size: from } = dragStart.current ?? { at: 0, size };
-    return Math.max(MIN_SIZE[region], Math.round(from + at - (side === 'left' ? event.clientX : event.clientY)));
+  const onPointerDown = ({ currentTarget, nativeEvent: press }: PointerEvent<HTMLElement>) => {
+    const axis = side === 'left' ? 'clientX' : 'clientY';
+    const sizeAt = (event: MouseEvent) => Math.max(MIN_SIZE[region], Math.round(size + press[axis] - event[axis]));
+    const restore = () => applyRegionSize(document.documentElement, region, settings.getState().sizes[region]);
+    startDrag(currentTarget, press, {
+      tolerance: 0,
+      onStart() {
+        press.preventDefault(); // prevents text selection
+        currentTarget.focus({ preventScroll: true });
+      },
+      onMove: (event) => applyRegionSize(document.documentElement, region, sizeAt(event)),
+      onDrop: (event) => (sizeAt(event) === size ? restore() : commitSize(sizeAt(event))),
+      onCancel: restore,
+    });
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.shiftKey ? LARGE_STEP : STEP;
@@ -79,25 +90,7 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
       aria-valuemin={MIN_SIZE[region]}
       aria-valuemax={Math.max(size, Math.round(side === 'left' ? layoutSize / 2 : layoutSize - 250))}
       title={messages.splitterTitle}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.preventDefault(); // prevents text selection
-        event.currentTarget.focus({ preventScroll: true });
-        event.currentTarget.setPointerCapture(event.pointerId);
-        dragStart.current = { at: side === 'left' ? event.clientX : event.clientY, size };
-      }}
-      onPointerMove={(event) => {
-        if (dragStart.current !== undefined) applyRegionSize(document.documentElement, region, sizeAt(event));
-      }}
-      onPointerUp={(event) => {
-        const moved = dragStart.current !== undefined && sizeAt(event) !== dragStart.current.size;
-        if (moved) commitSize(sizeAt(event));
-        dragStart.current = undefined;
-      }}
-      onPointerCancel={() => {
-        dragStart.current = undefined;
-        applyRegionSize(document.documentElement, region, settings.getState().sizes[region]);
-      }}
+      onPointerDown={onPointerDown}
       onDoubleClick={() => commitSize(undefined)}
       onKeyDown={onKeyDown}
     />

@@ -1,8 +1,10 @@
 /** The log's scrollbar: the whole log as one bar coloured by term, with the visible range as a thumb for dragging or arrow keys. */
-import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
+import type { KeyboardEvent, PointerEvent } from 'react';
 import type { TermRun } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { startDrag } from '../../core/drag.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import { useLatest } from '../../core/useLatest.ts';
 import styles from './LogScrollbar.module.css';
 
 interface LogScrollbarProps {
@@ -15,31 +17,27 @@ interface LogScrollbarProps {
   readonly onFollow: (() => void) | undefined;
   /** Scrolls so that `last` is the index of the last column. */
   readonly onScroll: (last: number) => void;
+  /** Returns to the scroll position of this render. */
+  readonly onRestore: () => void;
 }
 
-export function LogScrollbar({ first, last, end, runs, onFollow, onScroll }: LogScrollbarProps) {
+export function LogScrollbar({ first, last, end, runs, onFollow, onScroll, onRestore }: LogScrollbarProps) {
   const messages = useMessages();
-  const track = useRef<HTMLDivElement>(null);
-  const dragOffset = useRef(0);
+  const latest = useLatest({ end, onScroll });
   const columns = last - first + 1;
 
-  const indexAt = (event: PointerEvent): number => {
-    const box = track.current?.getBoundingClientRect();
-    return box === undefined ? last : ((event.clientX - box.left) / box.width) * end;
-  };
-
-  const onPointerDown = (event: PointerEvent) => {
-    if (event.button !== 0) return;
-    event.currentTarget.setPointerCapture(event.pointerId);
-    const at = indexAt(event);
+  const onPointerDown = ({ currentTarget, nativeEvent: press }: PointerEvent) => {
+    const indexAt = ({ clientX }: MouseEvent) => {
+      const { left, width } = currentTarget.getBoundingClientRect();
+      return ((clientX - left) / width) * latest.current.end;
+    };
+    const at = indexAt(press);
     // A press on the thumb keeps its offset to the pointer; a press elsewhere centres the thumb there.
-    const inside = at >= first - 1 && at <= last;
-    dragOffset.current = inside ? last - at : columns / 2;
-    if (!inside) onScroll(Math.round(at + dragOffset.current));
-  };
-
-  const onPointerMove = (event: PointerEvent) => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScroll(Math.round(indexAt(event) + dragOffset.current));
+    const offset = at >= first - 1 && at <= last ? last - at : columns / 2;
+    const onMove = (event: MouseEvent) => latest.current.onScroll(Math.round(indexAt(event) + offset));
+    // The scrollbar may be removed because the drag has reached the end of the log.
+    const onCancel = () => currentTarget.isConnected && onRestore();
+    startDrag(currentTarget, press, { tolerance: 0, onStart: () => onMove(press), onMove, onCancel });
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -63,7 +61,6 @@ export function LogScrollbar({ first, last, end, runs, onFollow, onScroll }: Log
         <span>{messages.log.shownRange(first, last, end)}</span>
       </small>
       <div
-        ref={track}
         role="slider"
         tabIndex={0}
         className={styles.track}
@@ -74,7 +71,6 @@ export function LogScrollbar({ first, last, end, runs, onFollow, onScroll }: Log
         aria-valuenow={first}
         aria-valuetext={messages.log.scrollValue(first, last, end)}
         onPointerDown={onPointerDown}
-        onPointerMove={onPointerMove}
         onKeyDown={onKeyDown}
       >
         {runs.map((run) => (

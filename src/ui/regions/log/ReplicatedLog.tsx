@@ -23,10 +23,12 @@ import {
 } from '../../../view/index.ts';
 import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { startDrag, TOUCH_TOLERANCE } from '../../core/drag.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useFrame, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
+import { useLatest } from '../../core/useLatest.ts';
 import { useNamed } from '../../core/useMention.ts';
 import { DrawnContext, useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
@@ -108,8 +110,6 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
   const keyOffset = useKeyOffset(layout.first, isStreaming);
   const wantsFocus = useRef(false);
   const hasFocus = useRef(false);
-  /** The pointer's x at the latest step of a touch pan. */
-  const pan = useRef(0);
 
   /** Scrolls by as many columns as `to` is from the last one. */
   const scrollTo = (to: number) => {
@@ -120,6 +120,17 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
     if (to >= end && followedRange(frame, columns, markedLeaderOf(frame)).last >= end) setScroll(undefined);
     else if (to < grid.last) setScroll({ ...scroll, edge: 'first', index: Math.max(1, folded, to - columns + 1) });
     else setScroll({ ...scroll, edge: 'last', index: to });
+  };
+
+  const scrollBy = useLatest((shift: number) => scrollTo(grid.last + shift));
+  const startPan = ({ currentTarget, nativeEvent: press }: PointerEvent) => {
+    if (press.pointerType === 'mouse') return;
+    const columnWidth = boundaryAfter(columns, layout) / columns;
+    const shiftAt = ({ clientX }: MouseEvent) => Math.trunc((press.clientX - clientX) / columnWidth);
+    startDrag(currentTarget, press, {
+      tolerance: TOUCH_TOLERANCE,
+      onMove: (event, before) => scrollBy.current(shiftAt(event) - shiftAt(before)),
+    });
   };
 
   useEffect(() => {
@@ -237,6 +248,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
             end={end}
             runs={runs}
             onScroll={scrollTo}
+            onRestore={() => setScroll(scroll)}
             onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
         ) : (
@@ -274,15 +286,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
         className={styles.body}
         style={sizeProperties(layout.font, scale)}
         onPointerLeave={leave}
-        onPointerDown={(event) => {
-          pan.current = event.clientX;
-        }}
-        onPointerMove={(event) => {
-          const shift = Math.trunc((pan.current - event.clientX) / (boundaryAfter(columns, layout) / columns));
-          if (event.pointerType !== 'touch' || shift === 0) return;
-          pan.current = event.clientX;
-          scrollTo(grid.last + shift);
-        }}
+        onPointerDown={startPan}
       >
         <table
           // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a WAI-ARIA grid, with arrow keys and selection

@@ -1,4 +1,6 @@
 /** Pointer and keyboard input of a diagram with lanes and a time axis: click, drag, pinch, wheel and keys. */
+
+import { startDrag } from '../../core/drag.ts';
 import type { DiagramBox, DiagramPoint } from './layout/primitives.ts';
 
 /** The controller of a diagram whose selectable items are `Item`s. */
@@ -44,55 +46,49 @@ export function attachGestures<Item>(
   controller: GestureTarget<Item>,
   listeners: GestureListeners<Item>,
 ): () => void {
-  const pointers = new Map<number, DiagramPoint>();
-  /** A press becomes a pan once the pointer has moved. A press on the axis scrubs. */
-  let gesture: 'press' | 'pan' | 'scrub' | undefined;
   const plot = () => controller.plot() ?? { x: 0, y: 0, width: 1, height: 1 };
-  const reachOf = ({ pointerType }: PointerEvent) => (pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH);
   const pointOf = ({ clientX, clientY }: MouseEvent): DiagramPoint => {
     const { left, top } = element.getBoundingClientRect();
     return { x: clientX - left, y: clientY - top };
   };
 
-  function onDown(event: PointerEvent): void {
-    if (event.button !== 0) return;
-    const point = pointOf(event);
-    element.setPointerCapture(event.pointerId);
-    pointers.set(event.pointerId, point);
-    gesture = pointers.size > 1 ? 'pan' : point.y < plot().y ? 'scrub' : 'press';
-    if (gesture === 'scrub') controller.seek(controller.timeAt(point.x));
+  function onDown(press: PointerEvent): void {
+    const start = pointOf(press);
+    const reach = press.pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH;
+    // A press on the axis scrubs, until it becomes a pinch.
+    let scrubs = start.y < plot().y;
+    const seekTo = (event: PointerEvent) => controller.seek(controller.timeAt(pointOf(event).x));
+    startDrag(element, press, {
+      tolerance: scrubs ? 0 : reach,
+      allowsPinch: true,
+      onStart: () => scrubs && seekTo(press),
+      onMove(event, before, other) {
+        scrubs &&= other === undefined;
+        if (scrubs) seekTo(event);
+        else if (other === undefined) controller.pan((before.clientX - event.clientX) / plot().width);
+        else pinch(pointOf(before), pointOf(event), pointOf(other));
+      },
+      onTap() {
+        if (scrubs) return;
+        const clicked = controller.itemAt(start, reach);
+        controller.select(clicked);
+        if (clicked !== undefined) listeners.onClick();
+      },
+    });
   }
 
-  function onMove(event: PointerEvent): void {
-    const point = pointOf(event);
-    const before = pointers.get(event.pointerId);
-    if (before === undefined) {
-      const hovered = point.y < plot().y ? undefined : controller.itemAt(point, MOUSE_REACH);
-      element.dataset.over = point.y < plot().y ? 'axis' : hovered === undefined ? 'plot' : 'item';
-      listeners.onHover(hovered);
-      return;
-    }
-    if (gesture === 'press' && Math.hypot(point.x - before.x, point.y - before.y) <= reachOf(event)) return;
-    pointers.set(event.pointerId, point);
-    if (gesture === 'scrub') {
-      controller.seek(controller.timeAt(point.x));
-      return;
-    }
-    gesture = 'pan';
-    controller.pan((before.x - point.x) / pointers.size / plot().width);
-    const other = [...pointers].find(([id]) => id !== event.pointerId)?.[1];
-    if (other === undefined) return;
+  function pinch(from: DiagramPoint, to: DiagramPoint, other: DiagramPoint): void {
     const distanceOf = ({ x, y }: DiagramPoint) => Math.max(TOUCH_REACH, Math.hypot(x - other.x, y - other.y));
-    controller.zoom(distanceOf(before) / distanceOf(point), (point.x + other.x) / 2);
+    controller.pan((from.x - to.x) / 2 / plot().width);
+    controller.zoom(distanceOf(from) / distanceOf(to), (to.x + other.x) / 2);
   }
 
-  function onUp(event: PointerEvent): void {
-    const start = pointers.get(event.pointerId);
-    pointers.delete(event.pointerId);
-    if (start === undefined || gesture !== 'press' || event.type !== 'pointerup') return;
-    const clicked = controller.itemAt(start, reachOf(event));
-    controller.select(clicked);
-    if (clicked !== undefined) listeners.onClick();
+  function onHover(event: PointerEvent): void {
+    if (event.buttons !== 0) return;
+    const point = pointOf(event);
+    const hovered = point.y < plot().y ? undefined : controller.itemAt(point, MOUSE_REACH);
+    element.dataset.over = point.y < plot().y ? 'axis' : hovered === undefined ? 'plot' : 'item';
+    listeners.onHover(hovered);
   }
 
   function onWheel(event: WheelEvent): void {
@@ -108,9 +104,7 @@ export function attachGestures<Item>(
   const abort = new AbortController();
   const { signal } = abort;
   element.addEventListener('pointerdown', onDown, { signal });
-  element.addEventListener('pointermove', onMove, { signal });
-  element.addEventListener('pointerup', onUp, { signal });
-  element.addEventListener('pointercancel', onUp, { signal });
+  element.addEventListener('pointermove', onHover, { signal });
   element.addEventListener('dblclick', (event) => controller.zoom(ZOOM_STEP ** -2, pointOf(event).x), { signal });
   element.addEventListener('wheel', onWheel, { signal, passive: false });
   return () => abort.abort();

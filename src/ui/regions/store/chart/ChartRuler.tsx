@@ -4,7 +4,9 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import { clamp } from '../../../../base/index.ts';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { startDrag } from '../../../core/drag.ts';
 import { useMentions } from '../../../core/hooks.ts';
+import { useLatest } from '../../../core/useLatest.ts';
 import { useMarks } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ChartColumns, columnSpan, inEm, RULER_HEIGHT, revisionAtX } from './chartLayout.ts';
@@ -19,9 +21,11 @@ interface ChartRulerProps {
   readonly marked: number;
   readonly chosen: number | undefined;
   readonly onChoose: (revision: number) => void;
+  /** Returns to the revision and the scroll position of this render. */
+  readonly onRestore: () => void;
 }
 
-export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: ChartRulerProps) {
+export function ChartRuler({ data, columns, font, marked, chosen, onChoose, onRestore }: ChartRulerProps) {
   const messages = useMessages().storeChart;
   const drawn = useDrawn();
   // The chart of an exercise has no member, and a lesson behind it does not speak of it.
@@ -34,8 +38,13 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
   const newest = data.revision;
   const oldest = Math.min(newest, Math.max(data.minRevision, data.compactRevision));
   const value = clamp(chosen ?? newest, oldest, newest);
-  const xOf = (event: PointerEvent) => (event.clientX - event.currentTarget.getBoundingClientRect().left) / font;
-  const drag = (event: PointerEvent) => onChoose(clamp(revisionAtX(columns, xOf(event)), oldest, newest));
+  const chooseAt = useLatest((x: number) => onChoose(clamp(revisionAtX(columns, x), oldest, newest)));
+  const onPointerDown = ({ currentTarget, nativeEvent: press }: PointerEvent) => {
+    const xOf = ({ clientX }: MouseEvent) => (clientX - currentTarget.getBoundingClientRect().left) / font;
+    if (xOf(press) < columns.keyWidth) return;
+    const onMove = (event: MouseEvent) => chooseAt.current(xOf(event));
+    startDrag(currentTarget, press, { onStart: () => onMove(press), onMove, onCancel: onRestore });
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10, Home: -newest, End: newest }[
       event.key
@@ -59,14 +68,7 @@ export function ChartRuler({ data, columns, font, marked, chosen, onChoose }: Ch
       aria-valuemax={newest}
       aria-valuenow={value}
       aria-valuetext={messages.rulerValue(value, newest)}
-      onPointerDown={(event) => {
-        if (event.button !== 0 || xOf(event) < columns.keyWidth) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        drag(event);
-      }}
-      onPointerMove={(event) => {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) drag(event);
-      }}
+      onPointerDown={onPointerDown}
       onKeyDown={onKeyDown}
     >
       <div className={styles.axisNames} style={inEm({ width: columns.keyWidth })}>

@@ -109,6 +109,10 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
               const to = scrollToCursor(data, { row: data.firstRow, revision });
               if (to !== undefined) onScroll?.(to);
             }}
+            onRestore={() => {
+              onChooseRevision?.(chosenRevision);
+              onScroll?.(scroll);
+            }}
           />
           <div
             className={styles.plot}
