@@ -109,13 +109,22 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
     await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
   });
 
-  // Drag it to another time, and undo.
+  // Cancel a drag. Then drag it to another time, and undo.
   const mark = page.getByRole('navigation', { name: 'Notes and questions' }).getByRole('button').first();
   const box = await mark.boundingBox();
   if (box === null) throw new Error('the note has no box');
-  await page.mouse.move(box.x + 8, box.y + 8);
-  await page.mouse.down();
-  await page.mouse.move(box.x - 100, box.y + 8, { steps: 4 });
+  const pullMark = async () => {
+    await page.mouse.move(box.x + 8, box.y + 8);
+    await page.mouse.down();
+    await page.mouse.move(box.x - 100, box.y + 8, { steps: 4 });
+  };
+  const beforeDrag = await playhead(page);
+  await pullMark();
+  await page.keyboard.press('Escape');
+  await page.mouse.up();
+  await expect.poll(() => mark.boundingBox()).toEqual(box);
+  expect(await playhead(page)).toBe(beforeDrag);
+  await pullMark();
   await page.mouse.up();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
   expect(await playhead(page)).toBeLessThan(first);

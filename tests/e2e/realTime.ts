@@ -1,5 +1,6 @@
 /** Init scripts for the parts of the page that depend on the wall clock. Call them before the page is opened. */
 import type { BrowserContext, Page } from '@playwright/test';
+import { LONG_PRESS_MS } from '../../src/ui/core/drag.ts';
 import { DISMISS_AFTER_MS } from '../../src/ui/core/stores/toasts.ts';
 
 /** The slowest playback speed. */
@@ -37,11 +38,18 @@ export async function ignoreFontDeadlines(context: BrowserContext): Promise<void
   });
 }
 
-/** Keeps a toast until it is closed or replaced. Its timer is recognized by its delay. */
+/** Keeps a toast until it is closed or replaced. */
 export async function keepToasts(context: BrowserContext): Promise<void> {
-  await context.addInitScript((toastDelayMs) => {
-    const startTimer = window.setTimeout.bind(window);
-    const setTimeout = (callback: () => void, delayMs?: number) => (delayMs === toastDelayMs ? 0 : startTimer(callback, delayMs));
-    Object.assign(window, { setTimeout });
-  }, DISMISS_AFTER_MS);
+  await context.addInitScript(dropTimers, DISMISS_AFTER_MS);
+}
+
+/** Keeps a slow touch from becoming a long press. Unlike the others, it acts on the open page. */
+export async function disableLongPress(page: Page): Promise<void> {
+  await page.evaluate(dropTimers, LONG_PRESS_MS);
+}
+
+function dropTimers(droppedDelayMs: number): void {
+  const startTimer = window.setTimeout.bind(window);
+  const setTimeout = (callback: () => void, delayMs?: number) => (delayMs === droppedDelayMs ? 0 : startTimer(callback, delayMs));
+  Object.assign(window, { setTimeout });
 }

@@ -4,6 +4,7 @@ import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { divider, newSessionButton, openView, phoneTab } from './navigation.ts';
+import { pointersOf } from './pointers.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const NAMES = ['job1', 'job2', 'job3', 'job4'];
@@ -67,6 +68,14 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   await test.step('a new request brings its rows back, and the wheel scrolls', async () => {
     await runLine(page, `get ${JOBS[0]}`);
     await expect(keys.first()).toHaveText(/job1/);
+    const { touch } = await pointersOf(page);
+    const { x, y } = await boxOf(keys.last());
+    await touch.down({ x, y });
+    await touch.move({ x, y: y - 100 });
+    await expect(keys.first()).not.toHaveText(/job1/);
+    await touch.move({ x, y: y + 100 });
+    await touch.up();
+    await expect(keys.first()).toHaveText(/job1/);
     await grid.hover();
     await page.mouse.wheel(0, 600);
     await expect(keys.first()).not.toHaveText(/job1/);
@@ -81,6 +90,12 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await page.mouse.down();
     const { x, y } = await boxOf(column(5));
     await page.mouse.move(x + 10, y);
+    await page.mouse.up();
+    await expect(ruler).toHaveAttribute('aria-valuetext', '5 of 9');
+    await column(8).hover();
+    await page.mouse.down();
+    await expect(ruler).toHaveAttribute('aria-valuetext', '8 of 9');
+    await page.keyboard.press('Escape');
     await page.mouse.up();
     await expect(ruler).toHaveAttribute('aria-valuetext', '5 of 9');
     await ruler.press('Home');

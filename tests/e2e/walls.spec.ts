@@ -5,6 +5,7 @@ import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geomet
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, boxOf, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
 import { actionButton, memberMenu, undoButton } from './navigation.ts';
+import { pointersOf } from './pointers.ts';
 import { inspectRing } from './ringChecks.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -19,7 +20,6 @@ async function dragLabel(page: Page, offset: { readonly x: number; readonly y: n
   const y = box.y + box.height / 2;
   await page.mouse.move(x, y);
   await page.mouse.down();
-  // The stage captures the pointer with the first move, which must therefore stay on it.
   await page.mouse.move(x + Math.sign(offset.x) * 10, y + Math.sign(offset.y) * 10);
   await expect(page.locator('[data-drawing="true"]')).toBeVisible();
   await page.mouse.move(x + offset.x, y + offset.y, { steps: 3 });
@@ -104,7 +104,7 @@ test('choosing the sides', async ({ page }) => {
     await expect(page.locator('[data-wall]')).toHaveCount(0);
     await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
 
-    // A press that leaves the stage in one move, and is released there, starts no drag.
+    // A press that leaves the stage in one move, and is released there, leaves no drag behind.
     await page.mouse.move(40, 500);
     await page.mouse.down();
     await page.mouse.move(40, 20);
@@ -129,15 +129,13 @@ for (const pointer of ['mouse', 'touch'] as const)
     await page.setViewportSize(pointer === 'mouse' ? { width: 1366, height: 657 } : { width: 1024, height: 768 });
     await openPage(page);
     await advanceUntilAnswered(page);
-    const cdp = await page.context().newCDPSession(page);
-    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
-      cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
+    const { down, move, up } = (await pointersOf(page))[pointer];
     async function drag([start = { x: 0, y: 0 }, ...rest]: readonly Point[], previewedLinkCount: number) {
-      await (pointer === 'touch' ? touch('touchStart', start) : page.mouse.move(start.x, start.y).then(() => page.mouse.down()));
-      for (const point of rest) await (pointer === 'touch' ? touch('touchMove', point) : page.mouse.move(point.x, point.y));
+      await down(start);
+      for (const point of rest) await move(point);
       await expect(page.locator('[data-would-cut="true"]')).toHaveCount(previewedLinkCount);
       await expect(page.locator('[data-draft-wall]')).toHaveCount(Math.sign(previewedLinkCount));
-      await (pointer === 'touch' ? touch('touchEnd') : page.mouse.up());
+      await up();
     }
     const placeOf = async (member: number) =>
       centreOf(await boxOf(stageMember(page, member).getByText(`n${member}`, { exact: true })));

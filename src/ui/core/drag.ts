@@ -1,13 +1,14 @@
 /**
- * Follows the page's one drag. Esc, a cancelled pointer, lost capture or a second finger cancels it. A pen takes over from a finger,
- * and a touch during a pen's drag is ignored as a palm. No click follows a drag that has moved or was cancelled.
+ * Follows the page's one drag. Esc, a cancelled pointer, lost capture or a second finger cancels it. A pen takes over from a
+ * finger, and a touch during a pen's drag is ignored as a palm. No click follows a drag that has moved or was cancelled.
  */
 
 /** How far a pointer may slip during a click, a finger's tap and a long press, px. */
 const DEFAULT_TOLERANCE = 4;
 export const TOUCH_TOLERANCE = 16;
 const LONG_PRESS_TOLERANCE = 10;
-const LONG_PRESS_MS = 500;
+
+export const LONG_PRESS_MS = 500;
 
 /** Each drag ends with exactly one of `onTap`, `onDrop` and `onCancel`. */
 export interface DragHandlers {

@@ -116,16 +116,11 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         drag.start(event);
         tip.press(event);
       }}
-      onPointerMove={(event) => {
-        drag.move(event);
-        tip.hover(event);
-      }}
+      onPointerMove={tip.hover}
       onPointerLeave={tip.leave}
-      onPointerUp={(event) => drag.end(event)}
-      onPointerCancel={drag.cancel}
       onKeyDownCapture={(event) => (event.key === 'Enter' || event.key === ' ') && pressTarget(event)}
       onClickCapture={(event) => {
-        if (drag.swallowClick(event) || pressTarget(event)) return;
+        if (pressTarget(event)) return;
         // While a tool is active, a click targets the link and not a message on it.
         if (mode === 'none' && tip.click()) event.stopPropagation();
       }}

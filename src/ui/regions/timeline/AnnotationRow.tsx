@@ -5,6 +5,7 @@ import type { Mark } from '../../../workers/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
+import { startDrag } from '../../core/drag.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useArrangement, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo, shownTime } from '../../core/run/annotationNavigation.ts';
@@ -19,18 +20,10 @@ interface AnnotationRowProps {
   readonly asPins: boolean;
 }
 
-/** A pointer that moves no more than this is a click, px. */
-const CLICK_TOLERANCE = 4;
 /** The gap between two annotations, px. */
 const GAP = 4;
 /** Longer texts are truncated, since they never fit. */
 const MAX_TEXT_LENGTH = 200;
-
-interface Drag {
-  readonly from: number;
-  /** The target time, µs; undefined while the gesture is still a click. */
-  to: number | undefined;
-}
 
 export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const labels = useMessages().annotations;
@@ -42,7 +35,6 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const until = useDisclosedUntil();
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);
-  const drag = useRef<Drag>(undefined);
 
   useEffect(() => {
     onPlot.current = (next) => {
@@ -60,20 +52,28 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
     seekOrPlayTo(run, time);
     scheduler.wake();
   };
-  const onDrag = (event: PointerEvent<HTMLButtonElement>) => {
-    const { current } = drag;
-    if (current === undefined || plot.current === undefined || row.current === null) return;
-    if (current.to === undefined && Math.abs(event.clientX - current.from) <= CLICK_TOLERANCE) return;
-    const pointerTime = Math.round(timeOf(plot.current, event.clientX - row.current.getBoundingClientRect().left));
-    // Previews the target time during the drag.
-    run.seek(pointerTime);
-    current.to = shownTime(run);
-    event.currentTarget.style.translate = `${xOf(plot.current, current.to)}px`;
-    scheduler.wake();
+  const onPointerDown = ({ currentTarget, nativeEvent }: PointerEvent<HTMLElement>, mark: Mark) => {
+    const playhead = run.playhead();
+    let to: number | undefined;
+    startDrag(currentTarget, nativeEvent, {
+      onMove({ clientX }) {
+        if (plot.current === undefined || row.current === null) return;
+        // Previews the target time during the drag.
+        run.seek(Math.round(timeOf(plot.current, clientX - row.current.getBoundingClientRect().left)));
+        to = shownTime(run);
+        currentTarget.style.translate = `${xOf(plot.current, to)}px`;
+        scheduler.wake();
+      },
+      onDrop: () => to !== undefined && move(mark, to),
+      onCancel() {
+        if (to === undefined) return;
+        run.seek(playhead);
+        if (plot.current !== undefined) onPlot.current?.(plot.current);
+        scheduler.wake();
+      },
+    });
   };
-  const drop = (mark: Mark) => {
-    const to = drag.current?.to;
-    if (to === undefined) return;
+  const move = (mark: Mark, to: number) => {
     const before = formatClock(mark.at);
     const after = formatClock(to);
     actions.setAnnotations(
@@ -97,17 +97,8 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
             aria-current={currentAnnotations.includes(mark) ? 'step' : undefined}
             aria-label={labels.goTo(formatClock(mark.at), text)}
             title={asPins ? `${text}\n${labels.goTitle}` : labels.goTitle}
-            onPointerDown={(event) => {
-              if (event.button !== 0) return;
-              event.currentTarget.setPointerCapture(event.pointerId);
-              drag.current = { from: event.clientX, to: undefined };
-            }}
-            onPointerMove={onDrag}
-            onPointerUp={() => drop(mark)}
-            onClick={() => {
-              if (drag.current?.to === undefined) seek(mark.at);
-              drag.current = undefined;
-            }}
+            onPointerDown={(event) => onPointerDown(event, mark)}
+            onClick={() => seek(mark.at)}
           >
             {mark.type === 'question' && <b>?</b>}
             {asPins ? mark.type !== 'question' && <Icon name="mark" /> : <span className={styles.text}>{text}</span>}

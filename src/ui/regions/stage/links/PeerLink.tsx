@@ -24,17 +24,12 @@ interface PeerLinkProps {
   readonly onMove: (id: string, key: string) => void;
 }
 
-/** A touch held this long opens the menu. */
-const LONG_PRESS_MS = 500;
 /** A tap further from a link only shows its controls, px. */
 const TAP_DISTANCE = 12;
 
 export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const { view, layout, tabbable, label, refFor, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
-  const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
-  const touchStart = useRef({ x: 0, y: 0 });
-  const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
   const length = lengthOf(segment);
   const fraction = scissorsFraction(layout, a, b);
@@ -46,10 +41,6 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   };
   /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
   const targetLink = (event: MouseEvent<SVGGElement>) => nearestLink(layout, pointOf(event)) ?? ([a, b] as const);
-  const cancelLongPress = () => {
-    if (longPressTimer.current !== undefined) clearTimeout(longPressTimer.current);
-    longPressTimer.current = undefined;
-  };
   /** A tap shows the controls only with its click. On focus they would appear under the finger and take the end of the press. */
   const isPressed = useRef(false);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -64,26 +55,19 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onMove(`${a}-${b}`, event.key);
     }
   };
-  const openMenu = (link: readonly [number, number]) => {
-    opened.current = true;
-    const { x, y } = scissorsPosition(layout, ...link);
-    onMenu(...link, x, y);
-  };
   const onPointerDown = (event: PointerEvent<SVGGElement>) => {
-    opened.current = false;
     isTapBeside.current = false;
     if (event.pointerType !== 'touch') return;
     const link = targetLink(event);
     const isHidden = view.walled && !view.showsControls;
     // The browser moves the click that follows onto its target.
     isTapBeside.current = isHidden || distanceToSegment(linkSegment(layout, ...link), pointOf(event)) > TAP_DISTANCE;
-    touchStart.current = { x: event.clientX, y: event.clientY };
-    longPressTimer.current = setTimeout(() => openMenu(link), LONG_PRESS_MS);
   };
   const onContextMenu = (event: MouseEvent<SVGGElement>) => {
     event.preventDefault();
-    cancelLongPress();
-    openMenu(targetLink(event));
+    const link = targetLink(event);
+    const { x, y } = scissorsPosition(layout, ...link);
+    onMenu(...link, x, y);
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
@@ -102,9 +86,9 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-offered={view.showsControls}
       data-would-cut={view.wouldCut}
       onClick={(event) => {
-        cancelLongPress();
         isPressed.current = false;
-        if (opened.current) return;
+        // A click that slipped has not moved the focus, and the controls stay until the link loses it.
+        if (event.detail > 0) event.currentTarget.focus({ preventScroll: true, focusVisible: false });
         const [from, to] = event.detail === 0 ? [a, b] : targetLink(event);
         onHover({ a: from, b: to });
         onPress(from, to, event.detail > 0 && isTapBeside.current);
@@ -116,16 +100,11 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onContextMenu={onContextMenu}
       onPointerDown={onPointerDown}
       onPointerMove={(event) => {
-        if (Math.hypot(event.clientX - touchStart.current.x, event.clientY - touchStart.current.y) > 10) cancelLongPress();
+        if (event.pointerType === 'touch') return;
         const [from, to] = targetLink(event);
         onHover({ a: from, b: to });
       }}
-      onPointerUp={cancelLongPress}
-      onPointerCancel={cancelLongPress}
-      onPointerLeave={() => {
-        cancelLongPress();
-        onHover(undefined);
-      }}
+      onPointerLeave={() => onHover(undefined)}
       onFocus={() => isPressed.current || onHover({ a, b })}
       onBlur={() => {
         isPressed.current = false;

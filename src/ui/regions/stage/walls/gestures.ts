@@ -21,8 +21,8 @@ import { crossedLinks, wallLine } from '../geometry/wallPosition.ts';
 
 /** A shorter line is ignored as accidental, px. */
 const MIN_WALL_LENGTH = 40;
-/** A member that moves less than this, or than its own radius, has been clicked; px. */
-const MIN_MEMBER_DRAG = 28;
+/** A shorter drag is a click that slipped, px. A member must also move by its own radius. */
+const MIN_DRAG = 28;
 /** A path is a loop once it has come back to within this share of its greatest distance from its start. */
 const LOOP_CLOSURE = 0.6;
 
@@ -43,6 +43,7 @@ const NO_PREVIEW = { lines: [], links: [] } as const;
 
 /** A drag that began on the background draws a straight line, or a loop around members. */
 export function strokeGesture(path: readonly Point[], line: Segment, layout: StageLayout): Gesture {
+  if ([...path, line.to].every((point) => distanceBetween(line.from, point) < MIN_DRAG)) return { type: 'click', ...NO_PREVIEW };
   const enclosed = enclosedMembers(path, line, layout);
   if (enclosed.length === layout.members.length) return { type: 'missed', ...NO_PREVIEW };
   if (enclosed.length > 0) return cutOff(enclosed, layout);
@@ -65,7 +66,7 @@ export function wallGesture(wall: PlacedWall, drag: Segment, layout: StageLayout
 
 /** A member joins the group that it is dragged to, and is cut off if it is dragged away from all others. */
 export function memberGesture(member: number, drag: Segment, { shape, walls }: NetworkPicture, layout: StageLayout): Gesture {
-  const threshold = Math.max(MIN_MEMBER_DRAG, layout.radius);
+  const threshold = Math.max(MIN_DRAG, layout.radius);
   if (distanceBetween(drag.from, drag.to) < threshold) return { type: 'click', ...NO_PREVIEW };
   const groups = groupsOf(shape, placedOrdinals(layout));
   const own = groups.find((group) => group.includes(member)) ?? [];

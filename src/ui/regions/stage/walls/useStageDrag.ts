@@ -1,11 +1,13 @@
 /** Follows a drag on the stage, and carries out its gesture (gestures.ts) when it ends. */
 
-import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
+import { type PointerEvent, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { startDrag, TOUCH_TOLERANCE } from '../../../core/drag.ts';
+import { useLatest } from '../../../core/useLatest.ts';
 import type { PlacedWall } from '../geometry/divideStage.ts';
 import { isPlaced } from '../geometry/layout.ts';
-import { distanceBetween, type Point } from '../geometry/primitives.ts';
+import type { Point } from '../geometry/primitives.ts';
 import type { StagePlan } from '../plan/planStage.ts';
 import { type Gesture, memberGesture, strokeGesture, wallGesture } from './gestures.ts';
 
@@ -23,15 +25,9 @@ export interface DragPreview {
 interface StageDrag {
   readonly preview: DragPreview | undefined;
   start(event: PointerEvent): void;
-  move(event: PointerEvent): void;
-  end(event: PointerEvent): void;
-  cancel(): void;
-  /** Suppresses the click that ends a drag. @returns whether it did */
-  swallowClick(event: MouseEvent): boolean;
 }
 
 interface Drag {
-  readonly pressed: Element;
   readonly path: [Point, ...Point[]];
   /** The wall or the member that is being moved. Without either, the pointer draws. */
   readonly wall: PlacedWall | undefined;
@@ -43,8 +39,6 @@ export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
   const { actions, stageTool } = useApp();
   const messages = useMessages().stage;
   const [preview, setPreview] = useState<DragPreview>();
-  const drag = useRef<Drag>(undefined);
-  const dragged = useRef(false);
 
   function previewAt(to: Point, { path, wall, member }: Drag): DragPreview | undefined {
     const line = { from: path[0], to };
@@ -56,13 +50,12 @@ export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
     return { gesture, trail: [], member: { ...to, ordinal: member } };
   }
 
-  function perform(gesture: Gesture, pressed: Element): void {
+  function perform(gesture: Gesture, press: MouseEvent): void {
     switch (gesture.type) {
       case 'none':
         break;
       case 'click':
-        // The stage has captured the pointer, so the browser's own click does not reach the member.
-        pressed.dispatchEvent(new window.MouseEvent('click', { bubbles: true }));
+        repeatAs('click', press);
         break;
       case 'missed':
         actions.refuse(messages.howToCutOff);
@@ -84,55 +77,44 @@ export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
     }
   }
 
-  function cancel(): void {
-    drag.current = undefined;
-    setPreview(undefined);
+  const latest = useLatest({ previewAt, perform });
+
+  function start({ currentTarget: stage, target: pressed, nativeEvent: press }: PointerEvent): void {
+    if (!(pressed instanceof Element)) return;
+    const isOn = (selector: string) => pressed.closest(selector) !== null;
+    const wall = isOn('[data-wall-grip]') ? partition.walls[0] : undefined;
+    const { stageMember, moveMember } = pressed.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
+    const member = Number(stageMember ?? moveMember ?? 0);
+    if (wall === undefined && member === 0 && isOn('[data-wall],button')) return;
+    const drag: Drag = { path: [pointOf(press, stage)], wall, member };
+    startDrag(stage, press, {
+      // A link's controls disappear once the drag begins, and then cannot be clicked.
+      tolerance: isOn('[data-offer]') ? TOUCH_TOLERANCE : DRAG_THRESHOLD,
+      onMove(event) {
+        const to = pointOf(event, stage);
+        drag.path.push(to);
+        setPreview(latest.current.previewAt(to, drag));
+      },
+      onDrop(event) {
+        setPreview(undefined);
+        const gesture = latest.current.previewAt(pointOf(event, stage), drag)?.gesture;
+        if (gesture !== undefined) latest.current.perform(gesture, press);
+      },
+      onCancel: () => setPreview(undefined),
+      // Not every browser turns a long press into this event.
+      onLongPress: press.pointerType === 'touch' && isOn('[data-link]') ? () => repeatAs('contextmenu', press) : undefined,
+    });
   }
 
-  return {
-    preview,
-    start(event) {
-      dragged.current = false;
-      const pressed = event.target;
-      if (event.button !== 0 || !event.isPrimary || !(pressed instanceof Element)) return;
-      const wall = pressed.closest('[data-wall-grip]') ? partition.walls[0] : undefined;
-      const { stageMember, moveMember } = pressed.closest<HTMLElement>('[data-stage-member],[data-move-member]')?.dataset ?? {};
-      const member = Number(stageMember ?? moveMember ?? 0);
-      if (wall === undefined && member === 0 && pressed.closest('[data-wall],button') !== null) return;
-      drag.current = { pressed, path: [pointOf(event)], wall, member };
-    },
-    move(event) {
-      if (drag.current === undefined) return;
-      // The button was released outside the stage, before the pointer had been captured.
-      if (event.buttons === 0) return cancel();
-      const to = pointOf(event);
-      if (!dragged.current && distanceBetween(drag.current.path[0], to) < DRAG_THRESHOLD) return;
-      if (!dragged.current) event.currentTarget.setPointerCapture(event.pointerId);
-      dragged.current = true;
-      drag.current.path.push(to);
-      setPreview(previewAt(to, drag.current));
-    },
-    end(event) {
-      const ended = drag.current;
-      cancel();
-      if (ended === undefined || !dragged.current) return;
-      const gesture = previewAt(pointOf(event), ended)?.gesture;
-      if (gesture !== undefined) perform(gesture, ended.pressed);
-    },
-    cancel,
-    swallowClick(event) {
-      // A drag by touch ends without a click, so the next one may come from the keyboard.
-      if (!dragged.current || event.detail === 0) return false;
-      // The click that ends a drag must not also cut a link.
-      dragged.current = false;
-      event.stopPropagation();
-      event.preventDefault();
-      return true;
-    },
-  };
+  return { preview, start };
 }
 
-function pointOf({ currentTarget, clientX, clientY }: PointerEvent): Point {
-  const { left, top } = currentTarget.getBoundingClientRect();
+/** Sends a mouse event to the element and the position of a press. */
+function repeatAs(type: 'click' | 'contextmenu', { target, clientX, clientY }: MouseEvent): void {
+  target?.dispatchEvent(new MouseEvent(type, { bubbles: true, cancelable: true, detail: 1, clientX, clientY }));
+}
+
+function pointOf({ clientX, clientY }: MouseEvent, stage: Element): Point {
+  const { left, top } = stage.getBoundingClientRect();
   return { x: clientX - left, y: clientY - top };
 }
