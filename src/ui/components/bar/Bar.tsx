@@ -5,6 +5,7 @@
 import { type ComponentProps, type ReactNode, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import type { MenuItem } from '../../core/menuItem.ts';
+import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { Icon } from '../Icon.tsx';
 import { Menu } from '../popups/Menu.tsx';
 import styles from './Bar.module.css';
@@ -50,10 +51,7 @@ export function Bar({ items: given, menuName, menuSubject, className = '', ...pr
       refit(element);
       fitted.current = sizesNow();
     }
-    // An observer's callback runs between a frame's layout and its paint, so it forces no layout while everything fits.
-    const observer = new ResizeObserver(update);
-    for (const box of boxes) observer.observe(box);
-    return () => observer.disconnect();
+    return observeSizes(boxes, update);
   }, [itemsKey]);
 
   const groups = items.flatMap(({ id, content, menuItems }) =>

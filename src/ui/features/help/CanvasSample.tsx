@@ -1,7 +1,10 @@
 /** A small canvas for the legend, painted by the stage's own drawing functions in the current theme. */
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { usePainter } from '../../core/hooks.ts';
+import { createLatestCache } from '../../core/rendering/latestCache.ts';
+import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
+import { usePixelRatio } from '../../core/rendering/useCanvasSize.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import styles from './LegendSections.module.css';
@@ -13,16 +16,16 @@ const SIDE = 64;
 export function CanvasSample({ draw }: { readonly draw: (pen: Pen, tokens: Tokens) => void }) {
   const { tokens } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const paintedVersion = useRef<number>(undefined);
-  usePainter(() => {
-    if (paintedVersion.current === tokens.version()) return;
-    const pen = canvas.current?.getContext('2d');
-    if (pen == null) return;
-    paintedVersion.current = tokens.version();
-    pen.canvas.width = pen.canvas.height = Math.round(SIDE * devicePixelRatio);
-    pen.scale(devicePixelRatio, devicePixelRatio);
+  const pixelRatio = usePixelRatio();
+  const [ifChanged] = useState(createLatestCache<void>);
+  usePainter(() => ifChanged([tokens.version(), pixelRatio], paint));
+
+  function paint(): void {
+    const pen = prepareCanvas(canvas.current, { width: SIDE, height: SIDE, pixelRatio });
+    if (pen === undefined) return;
     pen.translate(SIDE / 2, SIDE / 2);
     draw(pen, tokens);
-  });
+  }
+
   return <canvas ref={canvas} className={styles.layer} style={{ width: SIDE, height: SIDE }} />;
 }

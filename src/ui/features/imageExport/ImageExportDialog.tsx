@@ -13,6 +13,7 @@ import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.t
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun } from '../../core/hooks.ts';
+import { usePixelRatio } from '../../core/rendering/useCanvasSize.ts';
 import { DrawnContext } from '../../core/views/drawnContext.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { freezeRun } from './freezeRun.ts';
@@ -143,11 +144,12 @@ function timeForFileName(time: number): string {
 
 function Preview({ displayList }: { readonly displayList: DisplayList | undefined }) {
   const canvas = useRef<HTMLCanvasElement>(null);
+  const pixelRatio = usePixelRatio();
   useEffect(() => {
     const { current } = canvas;
     if (current !== null && displayList !== undefined)
-      rasterize(current, displayList, Math.round(current.clientWidth * devicePixelRatio));
-  }, [displayList]);
+      rasterize(current, displayList, Math.round(current.clientWidth * pixelRatio));
+  }, [displayList, pixelRatio]);
   return (
     <div className={styles.frame}>
       <canvas

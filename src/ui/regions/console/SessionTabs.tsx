@@ -5,6 +5,7 @@ import { useClientName, useMessages } from '../../core/appContext.tsx';
 import { isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
+import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
@@ -27,13 +28,11 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   useEffect(() => {
     const element = strip.current;
     if (element === null) return;
-    const observer = new ResizeObserver(() => {
+    return observeSizes([element, ...element.children], () => {
       const outer = element.getBoundingClientRect();
       const tab = element.querySelector('[data-active]')?.getBoundingClientRect();
       if (tab !== undefined) element.scrollLeft += Math.min(tab.left - outer.left, Math.max(0, tab.right - outer.right));
     });
-    for (const each of [element, ...element.children]) observer.observe(each);
-    return () => observer.disconnect();
   }, [active, shown.length]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (!isOpen) return;

@@ -1,5 +1,6 @@
 /** Measures whether a text fits its box, so that the caller can try other forms of it, one after the other. */
 import { useLayoutEffect, useState } from 'react';
+import { observeSizes } from '../../core/rendering/observeSizes.ts';
 
 /** Glyphs and the targets of links reach this far beyond their lines, px. */
 const TOLERANCE = 2;
@@ -16,12 +17,10 @@ export function useOverflowCount(box: HTMLElement | null, text: string, maxCount
       if (overflow !== undefined && overflow.size !== size) setLast(undefined);
       else if (count < maxCount && box.scrollHeight > box.clientHeight + TOLERANCE) setLast({ text, size, count: count + 1 });
     };
-    // A new observer reports once after the next layout, so it forces none.
-    const observer = new ResizeObserver(measure);
-    observer.observe(box);
+    const stopObserving = observeSizes([box], measure);
     document.fonts.addEventListener('loadingdone', measure);
     return () => {
-      observer.disconnect();
+      stopObserving();
       document.fonts.removeEventListener('loadingdone', measure);
     };
   }, [box, text, maxCount, overflow]);

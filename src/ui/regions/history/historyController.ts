@@ -18,7 +18,8 @@ import {
   zoomViewport,
 } from '../../../view/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { createDiagramCanvas, fontSizeOf, type Size } from '../sequence/diagramCanvas.ts';
+import type { CanvasSize } from '../../core/rendering/prepareCanvas.ts';
+import { createDiagramCanvas, fontSizeOf } from '../sequence/diagramCanvas.ts';
 import type { GestureTarget } from '../sequence/gestures.ts';
 import type { HistoryTexts } from './historyTexts.ts';
 import { barAtPoint, type HistoryInput, type HistoryScene, historyPlot, LABEL_PADDING, layoutHistory } from './layoutHistory.ts';
@@ -32,7 +33,7 @@ export interface ShownHistory extends Pick<HistoryInput, 'hasEarlier' | 'hasLate
 }
 
 interface HistoryController extends GestureTarget<HistoryOperation> {
-  paint(canvas: HTMLCanvasElement, size: Size, shown: ShownHistory, texts: HistoryTexts): void;
+  paint(canvas: HTMLCanvasElement, size: CanvasSize, shown: ShownHistory, texts: HistoryTexts): void;
   /** The time around which operations should be loaded; undefined while the view follows the playhead. */
   centre(): number | undefined;
 }
@@ -116,7 +117,8 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
   }
 
   return {
-    paint(canvas, { width, height }, shown, texts) {
+    paint(canvas, size, shown, texts) {
+      const { width, height } = size;
       if (width === 0 || height === 0) return;
       const { operations, until, isOnlyConflict, hasEarlier, hasLater } = shown;
       const clients = new Set(operations.map(({ client }) => client));
@@ -142,10 +144,10 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
       if (isOnlyConflict && viewport === FOLLOWING) viewport = { ...FOLLOWING, zoom: fittingZoom(bounds) };
       if (operations.length > 0) revealSelection(chart, bounds);
       const part = partOf(bounds);
-      if (!painter.hasChanged([chart, part.left, part.width, playhead, base.selected, width, height])) return;
+      if (!painter.hasChanged([chart, part.left, part.width, playhead, base.selected, size])) return;
       const input = { ...base, part };
       painted = { shown, input, bounds, scene: layoutHistory(input) };
-      painter.paint(canvas, input, painted.scene, style);
+      painter.paint(canvas, size, painted.scene, style);
     },
     centre: () => viewport.centre,
     plot: () => painted?.scene.plot,

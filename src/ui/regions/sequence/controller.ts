@@ -15,9 +15,11 @@ import {
 } from '../../../view/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { disclosedTimeline } from '../../core/disclosureContext.tsx';
+import { createLatestCache } from '../../core/rendering/latestCache.ts';
+import type { CanvasSize } from '../../core/rendering/prepareCanvas.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
-import { createDiagramCanvas, fontSizeOf, type Size } from './diagramCanvas.ts';
+import { createDiagramCanvas, fontSizeOf } from './diagramCanvas.ts';
 import type { GestureTarget } from './gestures.ts';
 import { eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
 import type { Diagram, DiagramHighlight, DiagramInput, DiagramLabels } from './layout/primitives.ts';
@@ -25,7 +27,7 @@ import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
 import { contains, fitActivity, followPlayhead, panRange, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
 
 export interface DiagramController extends GestureTarget<SequenceEvent> {
-  paint(canvas: HTMLCanvasElement, size: Size, labels: DiagramLabels): void;
+  paint(canvas: HTMLCanvasElement, size: CanvasSize, labels: DiagramLabels): void;
   /** The input and result of the latest paint. */
   painted(): { readonly input: DiagramInput; readonly diagram: Diagram } | undefined;
   selectedEvent(): SequenceEvent | undefined;
@@ -54,6 +56,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
   let chosen: Pick<Resolved, 'item' | 'index' | 'id'> | undefined;
   /** Following is suspended for a selected event until the journal grows beyond this length. */
   let pinnedAt: number | undefined;
+  /** Finding a burst is slow under load, and the result is the same anywhere between two events. */
+  const followedActivity = createLatestCache<ReturnType<typeof activityAt>>();
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
@@ -105,7 +109,10 @@ export function createController({ arrangement, runs, selection, sequence, sched
           .journal()
           .findLast(({ at }) => at <= playhead)
       : undefined;
-    const activity = isFocused ? messagesSince(index, lastAction?.at ?? 0, playhead, filter) : activityAt(index, playhead, filter);
+    const since = isFocused ? (lastAction?.at ?? 0) : undefined;
+    const activity = followedActivity([index, index.count, firstIdAfter(index, playhead), filter, since], () =>
+      since === undefined ? activityAt(index, playhead, filter) : messagesSince(index, since, playhead, filter),
+    );
     return fitActivity(activity, playhead, range, minSpan());
   }
 
@@ -141,7 +148,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
   }
 
   return {
-    paint(canvas, { width, height }, labels) {
+    paint(canvas, size, labels) {
+      const { width, height } = size;
       if (width === 0 || height === 0) return;
       const index = sequenceOf(run().recording());
       const { highlight } = resolveSelection(index);
@@ -154,7 +162,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
       const pxOf = (time: number) =>
         Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
       const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];
-      if (!painter.hasChanged([index, highlight, filter, labels, members, width, height, ...times])) return;
+      if (!painter.hasChanged([index, highlight, filter, labels, members, size, ...times])) return;
 
       const style = painter.styleOf(fontSizeOf(tokens, width, height / (members + 1)));
       const input: DiagramInput = {
@@ -163,7 +171,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
         members: segments.reduce((most, { member }) => Math.max(most, member), members),
       };
       painted = { input, diagram: layoutDiagram(input) };
-      painter.paint(canvas, { width, height }, painted.diagram, style);
+      painter.paint(canvas, size, painted.diagram, style);
     },
     painted: () => painted,
     plot: () => painted?.diagram.plot,

@@ -1,17 +1,18 @@
-/** Paints laid-out diagrams on a canvas in the page's theme, at the screen's pixel ratio, and measures their texts. */
+/** Paints laid-out diagrams on a canvas in the page's theme, and measures their texts. */
+
+import { type CanvasSize, prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import type { DiagramInput, DiagramScene } from './layout/primitives.ts';
 import { fontsOf, measureOf, paintDiagram, paletteOf } from './paint.ts';
 
-export type Size = Pick<DiagramInput, 'width' | 'height'>;
 type Style = Pick<DiagramInput, 'fontSize' | 'palette' | 'measure'>;
 
 interface DiagramCanvas {
-  /** Whether the inputs, the theme, the fonts or the pixel ratio differ from those of the previous call. */
+  /** Whether the inputs, the theme or the fonts differ from those of the previous call. */
   hasChanged(inputs: readonly unknown[]): boolean;
   /** The same object until the size or the theme changes. */
   styleOf(fontSize: number): Style;
-  paint(canvas: HTMLCanvasElement, size: Size, scene: DiagramScene, style: Style): void;
+  paint(canvas: HTMLCanvasElement, size: CanvasSize, scene: DiagramScene, style: Style): void;
 }
 
 export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
@@ -20,7 +21,7 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
   return {
     hasChanged(inputs) {
       const before = previous;
-      previous = [devicePixelRatio, tokens.version(), document.fonts.status, ...inputs];
+      previous = [tokens.version(), document.fonts.status, ...inputs];
       return previous.some((value, i) => value !== before[i]);
     },
     styleOf(fontSize) {
@@ -29,16 +30,9 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
         cached = { key, style: { fontSize, palette: paletteOf(tokens), measure: measureOf(tokens, fontSize) } };
       return cached.style;
     },
-    paint(canvas, { width, height }, scene, { fontSize, palette }) {
-      const context = canvas.getContext('2d');
-      if (context === null) return;
-      const pixelWidth = Math.round(width * devicePixelRatio);
-      const pixelHeight = Math.round(height * devicePixelRatio);
-      if (canvas.width !== pixelWidth || canvas.height !== pixelHeight)
-        Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
-      context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
-      context.clearRect(0, 0, width, height);
-      paintDiagram(context, scene, palette, fontsOf(tokens, fontSize));
+    paint(canvas, size, scene, { fontSize, palette }) {
+      const context = prepareCanvas(canvas, size);
+      if (context !== undefined) paintDiagram(context, scene, palette, fontsOf(tokens, fontSize));
     },
   };
 }

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
-import type { Size } from './diagramCanvas.ts';
+import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
 import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
 /** @param describe the tooltip of an item; it must keep its identity */
@@ -13,7 +13,7 @@ export function useDiagramSurface<Item>(
 ) {
   const { showDetails, scheduler, selection } = useApp();
   const surface = useRef<HTMLDivElement>(null);
-  const size = useRef<Size>({ width: 0, height: 0 });
+  const size = useCanvasSize(surface);
   // Where the inspector would replace the diagram, a click only selects, and a caption describes the selection.
   const hasCaption = useArrangement((shown) => shown.isPhone || shown.maximized === 'view' || shown.desktop.isLowForPanel);
   const isSubject = useArrangement((shown) =>
@@ -22,18 +22,10 @@ export function useDiagramSurface<Item>(
       : shown.subject?.region === view && !shown.drawn.quickActions,
   );
 
-  useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry !== undefined) size.current = entry.contentRect;
-      scheduler.invalidate();
-    });
-    if (surface.current !== null) observer.observe(surface.current);
-    const unsubscribe = selection.subscribe(({ selected }, before) => selected !== before.selected && scheduler.invalidate());
-    return () => {
-      observer.disconnect();
-      unsubscribe();
-    };
-  }, [scheduler, selection]);
+  useEffect(
+    () => selection.subscribe(({ selected }, before) => selected !== before.selected && scheduler.invalidate()),
+    [scheduler, selection],
+  );
 
   useEffect(() => {
     const element = surface.current;

@@ -19,6 +19,8 @@ import {
   useRuns,
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
+import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
@@ -98,7 +100,7 @@ export const TimelineBar = memo(function TimelineBar({
   const missing = useRunState((state) => state.missing);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const size = useRef({ width: 0, height: 0 });
+  const size = useCanvasSize(canvas);
   const { span, zoom } = useTimelineScale();
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const widths = useRef(new Map<string, number>());
@@ -116,29 +118,11 @@ export const TimelineBar = memo(function TimelineBar({
   const found = useRunState((state) => state.violations);
   const violations = useMemo(() => violationMarkers(messages, found, switches), [messages, found, switches]);
 
-  useEffect(() => {
-    const element = canvas.current;
-    if (element === null) return;
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry === undefined) return;
-      const { width, height } = entry.contentRect;
-      size.current = { width, height };
-      const ratio = window.devicePixelRatio;
-      element.width = Math.round(width * ratio);
-      element.height = Math.round(height * ratio);
-      scheduler.invalidate();
-    });
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [scheduler]);
-
   usePainter(draw);
 
   function draw(shown: Run): void {
-    const element = canvas.current;
-    const ctx = element?.getContext('2d');
     const { width, height } = size.current;
-    if (element == null || ctx == null || width === 0) return;
+    if (width === 0) return;
     const playhead = shown.playhead();
     const { live } = shown.timeline();
     span.current = excerpt?.span ?? spanFor(playhead, live, zoom.current, span.current);
@@ -146,17 +130,17 @@ export const TimelineBar = memo(function TimelineBar({
     const timeWidth = form === 'scrubber' || form === 'lanes' ? 5 * tokens.px('--fs-0') : 0;
     const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
     plot.current = { ...span.current, left: NAMES_WIDTH, right };
-    const ratio = window.devicePixelRatio;
     const { playing } = shown.state();
     const timeText = formatPlayhead(playhead, playing ? 1 : 3);
     // Each render has its own `draw`. The rows that share the scale are lazy-loaded.
     const rows = [placeAnnotations.current, paintChart.current, onScale.current];
-    const inputs = [draw, shown.discreteFrame(), timeText, playing || live, size.current, ratio, tokens.version(), ...rows];
+    const inputs = [draw, shown.discreteFrame(), timeText, playing || live, size.current, tokens.version(), ...rows];
     const paintState: PaintState = { playhead, span: span.current, inputs };
     const before = last.current;
     if (before && shallow(before.inputs, inputs) && movementPx(before, paintState, plot.current) < MIN_REPAINT_PX) return;
     last.current = paintState;
-    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+    const ctx = prepareCanvas(canvas.current, size.current);
+    if (ctx === undefined) return;
     targets.current = paintTimeline(
       ctx,
       {

@@ -6,7 +6,9 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { usePublishedFrame, useRun } from '../../core/hooks.ts';
+import { usePainter, usePublishedFrame, useRun } from '../../core/hooks.ts';
+import { type CanvasSize, prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
+import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
 import type { Plot } from './geometry.ts';
 import { formatLatency, paintChart } from './paintWorkloadChart.ts';
 import styles from './WorkloadChart.module.css';
@@ -24,33 +26,31 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
   const canvas = useRef<HTMLCanvasElement>(null);
   const second = usePublishedFrame(({ time }) => Math.floor(time / SECOND) - 1);
 
+  const size = useCanvasSize(canvas);
+  const painted = useRef<{ readonly plot: Plot; readonly size: CanvasSize }>(undefined);
+
   useEffect(() => {
-    const element = canvas.current;
-    const ctx = element?.getContext('2d');
-    if (element == null || ctx == null) return;
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry === undefined) return;
-      const { height } = entry.contentRect;
-      element.width = Math.round(entry.contentRect.width * window.devicePixelRatio);
-      element.height = Math.round(height * window.devicePixelRatio);
-      // The timeline repaints for a new listener.
-      onPlot.current = (plot) => paint(plot, height);
-      scheduler.invalidate();
-    });
-    observer.observe(element);
-    const paint = (plot: Plot, height: number) => {
+    onPlot.current = (plot) => {
+      painted.current = { plot, size: size.current };
+      const ctx = prepareCanvas(canvas.current, size.current);
+      if (ctx === undefined) return;
       const { workload = [], live } = run.timeline();
       const end = future ? plot.to : Math.min(plot.to, run.playhead() - SECOND);
       const samples = workload.filter(({ second }) => (second + 1) * SECOND > plot.from && second * SECOND < end);
       const all = workloadSamples(samples, samples[0]?.second ?? 1, samples.at(-1)?.second ?? 0);
-      ctx.setTransform(window.devicePixelRatio, 0, 0, window.devicePixelRatio, 0, 0);
-      paintChart(ctx, { samples: all, plot, playhead: run.playhead(), live, height }, tokens);
+      paintChart(ctx, { samples: all, plot, playhead: run.playhead(), live, height: size.current.height }, tokens);
     };
+    // The timeline repaints for a new listener.
+    scheduler.invalidate();
     return () => {
-      observer.disconnect();
       onPlot.current = undefined;
     };
-  }, [future, onPlot, run, scheduler, tokens]);
+  }, [future, onPlot, run, scheduler, size, tokens]);
+
+  // The chart's size can change while the timeline stays the same.
+  usePainter(() => {
+    if (painted.current !== undefined && painted.current.size !== size.current) onPlot.current?.(painted.current.plot);
+  });
 
   const { workload = [] } = run.timeline();
   const rows = workloadSamples(workload, Math.max(workload[0]?.second ?? second + 1, second - MAX_TABLE_ROWS + 1), second);

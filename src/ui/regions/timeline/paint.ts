@@ -20,7 +20,6 @@ const STRIP_MARGIN = 1;
 /** @returns the markers, for hit testing */
 export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {
   const { plot, height, timeline } = view;
-  ctx.clearRect(0, 0, view.width, height);
   const lanes = lanesOf(view, tokens);
   ctx.textBaseline = 'alphabetic';
   const now = xOf(plot, timeline.live);

@@ -27,7 +27,6 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   const latencyBase = height - 1;
   const maxCount = Math.max(1, ...samples.map(({ ok, errors }) => ok + errors));
   const maxLatency = Math.max(MIN_LATENCY_SCALE, ...samples.map((sample) => meanLatency(sample) ?? 0));
-  ctx.clearRect(0, 0, plot.right, height);
 
   ctx.font = `500 ${tokens.px('--fs-0')}px ${tokens.text('--font-ui')}`;
   ctx.textAlign = 'right';

@@ -4,6 +4,7 @@
  */
 import { Fragment, type ReactNode, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
+import { observeSizes } from '../../../core/rendering/observeSizes.ts';
 import { columnsOutside, ERRORS_COLUMN, type StatusSummary, summarizeStatus, type TableLine } from './outputTables.ts';
 import styles from './Scrollback.module.css';
 
@@ -37,10 +38,8 @@ export function OutputTable({ lines, hasCursor, children }: OutputTableProps) {
   };
   const onLayout = useEffectEvent(measure);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => onLayout());
-    if (root.current !== null) observer.observe(root.current);
     onLayout();
-    return () => observer.disconnect();
+    return observeSizes([root.current], () => onLayout());
   }, []);
 
   const summary = width < text.length ? summarizeStatus(lines) : undefined;

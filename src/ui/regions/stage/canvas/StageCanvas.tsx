@@ -8,6 +8,7 @@ import type { Run } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrame, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { afterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
+import { usePixelRatio } from '../../../core/rendering/useCanvasSize.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StagePlan } from '../plan/planStage.ts';
@@ -43,6 +44,7 @@ export function StageCanvas({ className, plan, highlighted, labels, children }: 
   const sent = useRef<SentState | undefined>(undefined);
   const worker = usePaintingWorker(canvas);
   const shown = useRun();
+  const scale = usePixelRatio();
   const drawn = useDrawn();
   const paused = useFrame((frame) => frame.faults.paused, shallow);
   const sendLabels = useCallback(
@@ -67,7 +69,7 @@ export function StageCanvas({ className, plan, highlighted, labels, children }: 
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
-    const options: PaintOptions = { layout, barriers, colours, drawn, shaded, highlighted, paused, scale: devicePixelRatio };
+    const options: PaintOptions = { layout, barriers, colours, drawn, shaded, highlighted, paused, scale };
     const isUnchanged = shallow(options, before);
     const frame = run.drawnFrame();
     const delta = canvasDelta(last, frame);

@@ -1,4 +1,6 @@
 /** Holds the latest state and options of the stage's canvas and paints them. Runs on the main thread or in the painter worker. */
+
+import { type Canvas, prepareCanvas } from '../../../core/rendering/prepareCanvas.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { inside } from '../geometry/primitives.ts';
 import { applyCanvasDelta, type CanvasDelta, type CanvasState, type PaintOptions } from './canvasState.ts';
@@ -14,15 +16,9 @@ export interface StagePainter {
   paint(time: number): void;
 }
 
-/** The subset of HTMLCanvasElement and OffscreenCanvas that the painter uses. */
-export interface Paintable {
-  width: number;
-  height: number;
-  getContext(type: '2d'): StagePen | null;
-}
+export type Paintable = Canvas<StagePen>;
 
 export function createPainter(canvas: Paintable): StagePainter {
-  const pen = canvas.getContext('2d');
   let options: PaintOptions | undefined;
   let palette: StagePalette | undefined;
   let state: CanvasState = { flights: [], cut: [], members: [], rings: [] };
@@ -39,15 +35,10 @@ export function createPainter(canvas: Paintable): StagePainter {
       labels = next;
     },
     paint(time) {
-      if (options === undefined || palette === undefined || pen === null) return;
+      if (options === undefined || palette === undefined) return;
       const { layout, barriers, colours, drawn, shaded, highlighted, paused, scale } = options;
-      const width = Math.round(layout.box.width * scale);
-      const height = Math.round(layout.box.height * scale);
-      // Setting the size clears a canvas, so it is set only right before painting.
-      if (canvas.width !== width) canvas.width = width;
-      if (canvas.height !== height) canvas.height = height;
-      pen.setTransform(scale, 0, 0, scale, 0, 0);
-      pen.clearRect(0, 0, layout.box.width, layout.box.height);
+      const pen = prepareCanvas<StagePen>(canvas, { ...layout.box, pixelRatio: scale });
+      if (pen === undefined) return;
       const rings = state.rings.filter(
         ({ ordinal, isLeader }) => (isLeader ? drawn.quorum : drawn.timers) && !paused.includes(ordinal),
       );

@@ -1,5 +1,6 @@
 /** Measures the stage. */
 import { useLayoutEffect, useState } from 'react';
+import { observeSizes } from '../../../core/rendering/observeSizes.ts';
 import type { Box } from './primitives.ts';
 
 /** Tracks the size of an element; undefined until it has been measured. */
@@ -15,9 +16,7 @@ export function useBox(element: { readonly current: HTMLElement | null }): Box |
       setBox((old) => (old?.width === width && old.height === height ? old : { width, height }));
     };
     measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(current);
-    return () => observer.disconnect();
+    return observeSizes([current], measure);
   }, [element]);
   return box;
 }

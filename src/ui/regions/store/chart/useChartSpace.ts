@@ -1,6 +1,7 @@
 /** Measures the chart's box and its footer, and chooses the font size. */
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
+import { observeSizes } from '../../../core/rendering/observeSizes.ts';
 import { type ChartScaling, type ChartSpace, chartFontSize } from './chartLayout.ts';
 
 export interface MeasuredSpace extends ChartSpace {
@@ -42,11 +43,8 @@ export function useChartSpace(
       const next = { width, height, footerHeight, smallestFont: pixelsOf('--fs-0') || 12, hit: pixelsOf('--hit') };
       setMeasured((before) => (deepEqual(before, next) ? before : next));
     };
-    const observer = new ResizeObserver(measure);
-    observer.observe(outer);
-    observer.observe(lower);
     measure();
-    return () => observer.disconnect();
+    return observeSizes([outer, lower], measure);
   }, [box, footer, fitsContent]);
 
   // The scaling changes with the chart's data, which needs no new measurement.
