@@ -7,6 +7,7 @@ import {
   COMMAND_NAMES,
   commandPartOf,
   type Fault,
+  isPageLookUp,
   isStart,
   MessageFaultRow,
   ROW_KIND,
@@ -233,6 +234,7 @@ function currentSegment({ segments, current }: TimelineBuilder, member: number):
 function eventOf(state: TimelineBuilder, action: Action, time: number): TimelineEvent | undefined {
   const description = describeAction(action);
   if (description === undefined || action.type === 'cancel') return undefined;
+  if (action.type === 'call' && isPageLookUp(action)) return undefined;
   const event = { time, action: description, text: description.text };
   if (action.type === 'call') return { ...event, kind: 'call', fault: false, members: action.endpoints };
   const members = 'links' in action ? membersOf(action.links) : description.members;

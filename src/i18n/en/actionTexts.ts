@@ -15,7 +15,7 @@ export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant
 }
 
 export interface ActionTexts {
-  /** Labels on the timeline, from longest to shortest. */
+  /** From longest to shortest. Only the sequence diagram uses the shorter ones. */
   label(subject: ActionSubject): readonly string[];
   /** While it waits for playback. Default: the longest label. */
   pending?(subject: ActionSubject): string;

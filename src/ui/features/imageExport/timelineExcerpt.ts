@@ -1,6 +1,6 @@
 /** Chooses the part of the timeline that an exported image shows: the recent events that led up to the playhead. */
 import type { Timeline, TimelineEvent } from '../../../view/index.ts';
-import type { TimelineExcerpt } from '../../regions/timeline/geometry.ts';
+import type { Span } from '../../regions/timeline/geometry.ts';
 
 /** How many of the latest requests, other events and faults to include, of each kind. */
 const EVENTS_PER_KIND = 3;
@@ -13,7 +13,7 @@ const MIN_TRAILING_TIME = 1_000;
 const LEADING_MARGIN = 0.12;
 export const TRAILING_MARGIN = 0.08;
 
-export function timelineExcerpt({ live, events }: Timeline): TimelineExcerpt {
+export function timelineExcerpt({ live, events }: Timeline): Span {
   const isRequest = ({ kind }: TimelineEvent) => kind === 'call';
   const kinds = [events.filter(isRequest), events.filter((event) => !isRequest(event)), events.filter(({ fault }) => fault)];
   const optionalTimes = kinds.flatMap((kind) => kind.slice(-EVENTS_PER_KIND)).map(({ time }) => time);
@@ -22,5 +22,5 @@ export function timelineExcerpt({ live, events }: Timeline): TimelineExcerpt {
   const first = Math.min(last, ...optionalTimes.filter((time) => time >= live - MAX_AGE_FACTOR * (live - last)));
   const from = Math.max(0, first - ((live - first) * LEADING_MARGIN) / (1 - LEADING_MARGIN - TRAILING_MARGIN));
   const after = Math.max(MIN_TRAILING_TIME, ((live - from) * TRAILING_MARGIN) / (1 - TRAILING_MARGIN));
-  return { span: { from, to: live + after }, request: events.findLast(isRequest) };
+  return { from, to: live + after };
 }

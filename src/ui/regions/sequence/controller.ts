@@ -110,7 +110,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
           .findLast(({ at }) => at <= playhead)
       : undefined;
     const since = isFocused ? (lastAction?.at ?? 0) : undefined;
-    const activity = followedActivity([index, index.count, firstIdAfter(index, playhead), filter, since], () =>
+    const activity = followedActivity([index, run().recording().count, firstIdAfter(index, playhead), filter, since], () =>
       since === undefined ? activityAt(index, playhead, filter) : messagesSince(index, since, playhead, filter),
     );
     return fitActivity(activity, playhead, range, minSpan());

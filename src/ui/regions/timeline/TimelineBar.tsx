@@ -1,6 +1,6 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 
-import { type KeyboardEvent, memo, type PointerEvent, useEffect, useMemo, useRef } from 'react';
+import { memo, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -23,24 +23,15 @@ import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
-import {
-  type MarkerTarget,
-  MIN_SPAN,
-  type Plot,
-  RIGHT_MARGIN,
-  type Span,
-  spanFor,
-  type TimelineExcerpt,
-  targetAt,
-  timeOf,
-  xOf,
-} from './geometry.ts';
+import { MIN_SPAN, type Plot, RIGHT_MARGIN, type Span, spanFor, xOf } from './geometry.ts';
+import { createMarkerRow } from './markerRow.ts';
+import { violationMarkers } from './markers.ts';
 import { LABELS_HEIGHT, paintTimeline } from './paint.ts';
 import { TimelineA11y } from './TimelineA11y.tsx';
 import styles from './TimelineBar.module.css';
-import { timelineLabels, violationMarkers } from './timelineLabels.ts';
 import { useTimelineScale } from './timelineScale.tsx';
-import type { TimelineForm } from './timelineView.ts';
+import type { TimelineForm, TimelineView } from './timelineView.ts';
+import { useScrubbing } from './useScrubbing.tsx';
 
 /** Lazy-loaded with the first annotation. */
 const LazyAnnotationRow = lazyComponent(
@@ -64,15 +55,12 @@ const NAMES_WIDTH = 36;
 const SECOND = 1_000_000;
 /** Smaller movements do not trigger a repaint, px. */
 const MIN_REPAINT_PX = 1;
-/** Hit radius of a marker for mouse and touch, px. The first is also how far the pointer may move during a click. */
-const MOUSE_RADIUS = 4;
-const TOUCH_RADIUS = 12;
 
 interface TimelineBarProps {
   readonly form?: TimelineForm;
   readonly hidesAnnotations?: boolean;
   /** Shows only this excerpt of the run. */
-  readonly excerpt?: TimelineExcerpt;
+  readonly excerpt?: Span;
   /** Omits the button that adds an annotation. */
   readonly isReadOnly?: boolean;
 }
@@ -103,18 +91,15 @@ export const TimelineBar = memo(function TimelineBar({
   const size = useCanvasSize(canvas);
   const { span, zoom } = useTimelineScale();
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
-  const widths = useRef(new Map<string, number>());
+  const markerRowOf = useMemo(() => createMarkerRow(tokens), [tokens]);
   const last = useRef<PaintState | undefined>(undefined);
-  const targets = useRef<readonly MarkerTarget[]>([]);
-  /** The x of a press on a marker, while the gesture is still a click. */
-  const pressedAt = useRef<number | undefined>(undefined);
+  const scrubbing = useScrubbing(canvas, plot, paintedForm === 'lanes' ? 0 : LABELS_HEIGHT);
   const disclosure = useDisclosure();
   const { future, switches } = disclosure;
   const hasBranches = useBranchCount() !== undefined && future && form !== 'scrubber';
   const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && excerpt === undefined;
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<ScaleListener>(undefined);
-  const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
   const found = useRunState((state) => state.violations);
   const violations = useMemo(() => violationMarkers(messages, found, switches), [messages, found, switches]);
 
@@ -125,7 +110,7 @@ export const TimelineBar = memo(function TimelineBar({
     if (width === 0) return;
     const playhead = shown.playhead();
     const { live } = shown.timeline();
-    span.current = excerpt?.span ?? spanFor(playhead, live, zoom.current, span.current);
+    span.current = excerpt ?? spanFor(playhead, live, zoom.current, span.current);
     // In a column, the span's margin alone is too narrow for the playhead's time, which would cover the newest markers.
     const timeWidth = form === 'scrubber' || form === 'lanes' ? 5 * tokens.px('--fs-0') : 0;
     const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
@@ -141,73 +126,28 @@ export const TimelineBar = memo(function TimelineBar({
     last.current = paintState;
     const ctx = prepareCanvas(canvas.current, size.current);
     if (ctx === undefined) return;
-    targets.current = paintTimeline(
-      ctx,
-      {
-        form: paintedForm,
-        pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
-        timeline: disclosedTimeline(shown, disclosure),
-        violations: violations.filter(({ time }) => future || time <= playhead),
-        names,
-        playhead,
-        timeText,
-        missing,
-        request: excerpt?.request,
-        plot: plot.current,
-        width,
-        height,
-        messages: labels,
-        widths: widths.current,
-      },
-      tokens,
-    );
+    const view: TimelineView = {
+      form: paintedForm,
+      pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
+      wholeTimeline: shown.timeline(),
+      timeline: disclosedTimeline(shown, disclosure),
+      violations: violations.filter(({ time }) => future || time <= playhead),
+      names,
+      playhead,
+      timeText,
+      missing,
+      plot: plot.current,
+      width,
+      height,
+      messages,
+    };
+    const row = markerRowOf(ctx, view);
+    paintTimeline(ctx, view, row, tokens);
+    scrubbing.onPaint(row);
     placeAnnotations.current?.(plot.current);
     paintChart.current?.(plot.current);
     onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, live);
     if (form !== 'lanes') updateAriaValues(slider.current, playhead, live);
-  }
-
-  function seek(time: number): void {
-    if (time >= run.live()) run.backToLive();
-    else run.seek(time);
-    scheduler.wake();
-    scheduler.invalidate();
-  }
-
-  /** Seeks to just before an event, so that play shows it again; to a violation itself, which the panel then shows. */
-  function seekBefore(time: number): void {
-    seek(violations.some((marker) => marker.time === time) ? time : Math.max(0, time - 1));
-  }
-
-  /** The pointer's position relative to the canvas, px. */
-  function pointerPosition({ clientX, clientY, currentTarget }: PointerEvent<HTMLDivElement>): {
-    readonly x: number;
-    readonly y: number;
-  } {
-    const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
-    return { x: clientX - left, y: clientY - top };
-  }
-
-  function seekTo(event: PointerEvent<HTMLDivElement>): void {
-    seek(timeOf(plot.current, pointerPosition(event).x));
-  }
-
-  function targetUnder(event: PointerEvent<HTMLDivElement>): MarkerTarget | undefined {
-    const { x, y } = pointerPosition(event);
-    const hitRadius = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return targetAt(targets.current, x, paintedForm !== 'lanes' && y < LABELS_HEIGHT, hitRadius);
-  }
-
-  function onKeyDown(event: KeyboardEvent): void {
-    const to = {
-      PageUp: run.playhead() - SECOND,
-      PageDown: run.playhead() + SECOND,
-      Home: 0,
-      End: run.live(),
-    }[event.key];
-    if (to === undefined) return;
-    event.preventDefault();
-    seek(to);
   }
 
   // React's wheel listener is passive and cannot prevent the page from zooming.
@@ -237,7 +177,6 @@ export const TimelineBar = memo(function TimelineBar({
     'aria-orientation': 'horizontal',
     'aria-valuemin': 0,
     'aria-valuenow': 0,
-    onKeyDown,
   } as const;
   return (
     <Root
@@ -272,29 +211,13 @@ export const TimelineBar = memo(function TimelineBar({
           zoom.current = undefined;
           scheduler.invalidate();
         }}
-        onPointerDown={(event) => {
-          if (event.button !== 0) return;
-          event.currentTarget.setPointerCapture(event.pointerId);
-          const target = targetUnder(event);
-          pressedAt.current = target && event.clientX;
-          if (target === undefined) seekTo(event);
-          else seekBefore(target.time);
-        }}
-        onPointerMove={(event) => {
-          const element = event.currentTarget;
-          if (!element.hasPointerCapture(event.pointerId)) {
-            element.dataset.over = targetUnder(event) === undefined ? 'time' : 'mark';
-            return;
-          }
-          if (pressedAt.current !== undefined && Math.abs(event.clientX - pressedAt.current) <= MOUSE_RADIUS) return;
-          pressedAt.current = undefined;
-          seekTo(event);
-        }}
+        {...scrubbing.props}
       >
         <canvas ref={canvas} className={styles.canvas} />
       </div>
+      {scrubbing.tooltip}
       {hasChart && <LazyWorkloadChart onPlot={paintChart} />}
-      {!isLanes && <TimelineA11y seek={tall ? seekBefore : undefined} />}
+      {!isLanes && <TimelineA11y seek={tall ? scrubbing.seekBefore : undefined} />}
     </Root>
   );
 

@@ -4,9 +4,9 @@
  */
 import { bandLeaderAt, type LaneSegment } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type MarkerTarget, ticksOf, tickText, xOf } from './geometry.ts';
+import { ticksOf, tickText, xOf } from './geometry.ts';
 import { drawMarkers, drawPlayhead } from './paintMarkers.ts';
-import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
+import type { Context2D, Lanes, MarkerRow, TimelineView } from './timelineView.ts';
 
 /** Height of the label row above the lanes, px. */
 export const LABELS_HEIGHT = 30;
@@ -17,8 +17,7 @@ const STRIP_HEIGHT = 5;
 /** Space between that strip and the bottom of the window, px. */
 const STRIP_MARGIN = 1;
 
-/** @returns the markers, for hit testing */
-export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {
+export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, row: MarkerRow, tokens: Tokens): void {
   const { plot, height, timeline } = view;
   const lanes = lanesOf(view, tokens);
   ctx.textBaseline = 'alphabetic';
@@ -37,10 +36,9 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
     drawNames(ctx, view, lanes, tokens);
     drawAxis(ctx, view, view.form === 'lanes' ? lanes.top - 5 : height - 5, tokens);
   }
-  const { timeX, targets } = drawMarkers(ctx, view, lanes, tokens);
+  drawMarkers(ctx, row.drawn, view.playhead, lanes, tokens);
   drawMissing(ctx, view, lanes, replayedX, tokens);
-  drawPlayhead(ctx, view, lanes, head, tokens, timeX);
-  return targets;
+  drawPlayhead(ctx, view, lanes, head, tokens, row.time);
 }
 
 function lanesOf({ form, height, names }: TimelineView, tokens: Tokens): Lanes {
@@ -175,8 +173,8 @@ function drawMissing(
   replayedX: number,
   tokens: Tokens,
 ): void {
-  if (missing === undefined || messages.missing === undefined) return;
-  const text = messages.missing(missing.percent);
+  if (missing === undefined) return;
+  const text = messages.persistence.restoringHistory(missing.percent);
   ctx.font = monoFont(tokens);
   const { width } = ctx.measureText(text);
   const available = Math.min(plot.right, replayedX) - plot.left;

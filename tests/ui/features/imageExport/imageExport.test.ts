@@ -172,18 +172,17 @@ describe('the timeline excerpt', () => {
       [23_000_000],
     ]);
     expect(truncated.events.map(({ kind }) => kind)).toEqual(['crash', 'restart', 'call', 'cut']);
-    const { span, request } = timelineExcerpt(truncated);
-    expect(request?.text).toBe('put a 1');
+    const span = timelineExcerpt(truncated);
     expect(span.from).toBeLessThan(18_000_000);
     // Only a small margin follows the playhead.
     expect((23_000_000 - span.from) / (span.to - span.from)).toBeCloseTo(0.92);
   });
 
   it('includes recent events but not much older ones', () => {
-    const from = (seconds: number) => timelineExcerpt(timelineUntil(run, seconds * 1_000_000)).span.from / 1_000_000;
+    const from = (seconds: number) => timelineExcerpt(timelineUntil(run, seconds * 1_000_000)).from / 1_000_000;
     expect(from(95)).toBeLessThan(18);
     expect(from(19)).toBeGreaterThan(10);
     expect(from(19)).toBeLessThan(18);
-    expect(timelineExcerpt({ live: 0, segments: [], bands: [], events: [] }).span.to).toBeGreaterThan(0);
+    expect(timelineExcerpt({ live: 0, segments: [], bands: [], events: [] }).to).toBeGreaterThan(0);
   });
 });

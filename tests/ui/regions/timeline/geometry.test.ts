@@ -1,81 +1,11 @@
 /**
- * Timeline geometry: labels never overlap each other or a marker of equal or higher rank, the span keeps the playhead visible, and
- * times and positions are inverse. Also the formats of the top bar's numbers.
+ * Timeline geometry: the span keeps the playhead visible, and times and positions are inverse.
+ * Also the formats of the top bar's numbers.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatTime.ts';
-import {
-  type Plot,
-  placeLabels,
-  placeTime,
-  spanFor,
-  type TimelineLabelRequest,
-  ticksOf,
-  tickText,
-  timeOf,
-  xOf,
-} from '../../../../src/ui/regions/timeline/geometry.ts';
-
-const WIDTH = 600;
-const measure = (text: string) => text.length * 7;
-
-const request = fc.record({
-  x: fc.integer({ min: 0, max: WIDTH }),
-  texts: fc.constant(['a long sentence', 'shorter', 'x']),
-  rank: fc.integer({ min: 0, max: 3 }),
-  side: fc.constantFrom('left' as const, 'right' as const),
-  gap: fc.constant(8),
-});
-
-describe('label placement', () => {
-  it('keeps labels apart and inside the row', () => {
-    fc.assert(
-      fc.property(fc.array(request, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (requests, head) => {
-        const taken = [head, head + 80] as const;
-        const placed = placeLabels(requests, measure, 0, WIDTH, [taken]);
-        const intervals = [...placed.map(({ x, text }) => [x, x + measure(text)] as const), taken];
-        intervals.forEach(([from, to], i) => {
-          expect(from).toBeGreaterThanOrEqual(0);
-          expect(to).toBeLessThanOrEqual(WIDTH);
-          for (const [otherFrom, otherTo] of intervals.slice(i + 1)) expect(to < otherFrom || from > otherTo).toBe(true);
-        });
-      }),
-    );
-  });
-
-  it('covers only markers of a lower rank, and reports which', () => {
-    fc.assert(
-      fc.property(fc.array(request, { maxLength: 25 }), (requests) => {
-        for (const { index: labelIndex, x, text, covers } of placeLabels(requests, measure, 0, WIDTH, [])) {
-          requests.forEach((other, i) => {
-            if (i === labelIndex || other.x < x || other.x > x + measure(text)) return;
-            expect(covers).toContain(i);
-            // Every placed label has a request.
-            expect(other.rank).toBeLessThan((requests[labelIndex] as TimelineLabelRequest).rank);
-          });
-        }
-      }),
-    );
-  });
-
-  it('tries shorter texts and the other side before omitting a label', () => {
-    const crowded: TimelineLabelRequest[] = [
-      { x: 100, texts: ['fourteen chars', 'seven!!'], rank: 1, side: 'right', gap: 8 },
-      { x: 180, texts: ['one'], rank: 1, side: 'right', gap: 8 },
-    ];
-    expect(
-      placeLabels(crowded, measure, 0, WIDTH, [])
-        .map(({ text }) => text)
-        .sort(),
-    ).toEqual(['one', 'seven!!']);
-    const [left] = placeLabels([{ x: 590, texts: ['fourteen chars'], rank: 1, side: 'right', gap: 8 }], measure, 0, WIDTH, []);
-    expect(left?.x).toBe(590 - 8 - 14 * 7);
-    expect(
-      placeLabels([{ x: 590, texts: ['term 2'], rank: 1, side: 'right', keepsSide: true, gap: 8 }], measure, 0, WIDTH, []),
-    ).toEqual([]);
-  });
-});
+import { type Plot, spanFor, ticksOf, tickText, timeOf, xOf } from '../../../../src/ui/regions/timeline/geometry.ts';
 
 describe('spanFor', () => {
   it('keeps the playhead visible wherever it goes', () => {
@@ -104,6 +34,9 @@ describe('spanFor', () => {
   it('does not move while the playhead is dragged inside it', () => {
     const span = spanFor(40_000_000, 40_000_000, undefined, undefined);
     expect(spanFor(20_000_000, 40_000_000, undefined, span)).toEqual(span);
+    const zoom = 10_000_000 / 3;
+    const zoomed = spanFor(40_000_000, 40_000_000, zoom, undefined);
+    for (let time = 38_000_000; time < 40_000_000; time += 99_991) expect(spanFor(time, 40_000_000, zoom, zoomed)).toEqual(zoomed);
   });
 });
 
@@ -130,26 +63,4 @@ describe('axis and numbers', () => {
     expect(formatClock(3_661_005_000)).toBe('61:01.005');
     expect([1 / 50, 1 / 1000, 1 / 10, 1, 10, 0.0233].map(formatSpeed)).toEqual(['1/50', '1/1000', '1/10', '1', '10', '1/43']);
   });
-});
-
-it('places the playhead’s time clear of pins, and of markers where it can', () => {
-  const place = (head: number, pins: readonly number[], markers: readonly number[]) =>
-    placeTime(
-      head,
-      40,
-      { left: 36, right: 500 },
-      pins.map((x) => [x, x + 24]),
-      markers,
-    );
-  expect(place(200, [], [])).toBe(212);
-  expect(place(200, [], [220])).toBe(148);
-  expect(place(200, [200], [170])).toBe(148);
-  expect(place(200, [160, 200], [])).toBe(228);
-  expect(place(60, [60], []), 'the button before the row stays free').toBe(88);
-  expect(place(490, [450], [])).toBe(406);
-});
-
-it('gives neighbouring markers with the same text one label', () => {
-  const labels = [200, 203, 500].map((x): TimelineLabelRequest => ({ x, texts: ['partition'], rank: 3, side: 'left', gap: 9 }));
-  expect(placeLabels(labels, () => 60, 0, WIDTH, []).map(({ index }) => index)).toEqual([2, 1]);
 });

@@ -1,0 +1,117 @@
+/** Handles the pointer and the keys on the timeline, which move the playhead and name the markers. */
+import { type KeyboardEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
+import { useApp } from '../../core/appContext.tsx';
+import { startDrag } from '../../core/drag.ts';
+import { useRun } from '../../core/hooks.ts';
+import { type Plot, timeOf } from './geometry.ts';
+import { MarkerTooltip, type PointedMarker } from './MarkerTooltip.tsx';
+import { areTogether, type MarkerLayout, markerAt, type PlacedMarker } from './markerLayout.ts';
+
+const SECOND = 1_000_000;
+/** Hit radius of a marker, which is also how far the pointer may slip during a click on it, px. */
+const MOUSE_RADIUS = 4;
+const TOUCH_RADIUS = 12;
+
+/** @param labelsHeight the height of the row of labels, px */
+export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: RefObject<Plot>, labelsHeight: number) {
+  const { scheduler } = useApp();
+  const run = useRun();
+  const markers = useRef<MarkerLayout>({ all: [], drawn: [] });
+  const [pointed, setPointed] = useState<PointedMarker>();
+  const closeTooltip = () => setPointed(undefined);
+
+  function seek(time: number): void {
+    if (time >= run.live()) run.backToLive();
+    else run.seek(time);
+    scheduler.wake();
+    scheduler.invalidate();
+  }
+
+  /** Seeks to just before an event, so that play shows it again; to a violation itself, which the panel then shows. */
+  function seekBefore({ time, kind }: { readonly time: number; readonly kind: string }): void {
+    seek(kind === 'violation' ? time : Math.max(0, time - 1));
+  }
+
+  function pointAt(marker: PlacedMarker | undefined): void {
+    const anchor = canvas.current;
+    if (marker === undefined || anchor === null) closeTooltip();
+    else if (pointed === undefined || !isSame(marker, pointed.marker)) {
+      const { left, top, height } = anchor.getBoundingClientRect();
+      const group = markers.current.all.filter((other) => areTogether(other, marker));
+      setPointed({ marker, group, anchor, area: new DOMRect(left + marker.x, top, 0, height) });
+    }
+  }
+
+  /** Closes the tooltip once one of its markers has moved away, or is no longer disclosed. */
+  function onPaint(painted: MarkerLayout): void {
+    const hasChanged = painted.all !== markers.current.all;
+    markers.current = painted;
+    if (hasChanged && pointed?.group.some((named) => !painted.all.some((marker) => isSame(marker, named)))) closeTooltip();
+  }
+
+  /** This measures the canvas, so the moves of a drag must not call it. */
+  function hitTest({ clientX, clientY, pointerType, currentTarget }: PointerEvent) {
+    const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
+    const radius = pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
+    return { left, radius, marker: markerAt(markers.current.drawn, clientX - left, clientY - top < labelsHeight, radius) };
+  }
+
+  function onPointerDown(event: PointerEvent): void {
+    const { left, radius, marker } = hitTest(event);
+    const { atLive, playing } = run.state();
+    const origin = run.playhead();
+    const seekTo = ({ clientX }: { readonly clientX: number }) => seek(timeOf(plot.current, clientX - left));
+    startDrag(event.currentTarget, event.nativeEvent, {
+      tolerance: marker === undefined ? 0 : radius,
+      onStart() {
+        // A finger cannot hover, so its press names the marker.
+        pointAt(event.pointerType === 'touch' ? marker : undefined);
+        if (marker === undefined) seekTo(event);
+        else seekBefore(marker);
+      },
+      onMove(move) {
+        closeTooltip();
+        seekTo(move);
+      },
+      onCancel() {
+        closeTooltip();
+        seek(atLive ? run.live() : origin);
+        if (playing) run.play();
+      },
+    });
+  }
+
+  function onPointerMove(event: PointerEvent): void {
+    if (event.buttons === 0) pointAt(hitTest(event).marker);
+  }
+
+  function onPointerLeave({ pointerType }: PointerEvent): void {
+    if (pointerType !== 'touch') closeTooltip();
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const playhead = run.playhead();
+    const { all } = markers.current;
+    const marker = {
+      ArrowUp: all.find(({ time }) => time > playhead),
+      ArrowDown: all.findLast(({ time }) => time < playhead),
+    }[event.key];
+    const to = marker?.time ?? { PageUp: playhead - SECOND, PageDown: playhead + SECOND, Home: 0, End: run.live() }[event.key];
+    pointAt(marker);
+    if (to === undefined) return;
+    event.preventDefault();
+    seek(to);
+  }
+
+  const over = pointed === undefined ? 'time' : 'mark';
+  return {
+    props: { onPointerDown, onPointerMove, onPointerLeave, onKeyDown, onBlur: closeTooltip, 'data-over': over },
+    tooltip: pointed && <MarkerTooltip {...pointed} onClose={closeTooltip} />,
+    onPaint,
+    seekBefore,
+  };
+}
+
+function isSame(a: PlacedMarker, b: PlacedMarker): boolean {
+  return a.time === b.time && a.name === b.name && areTogether(a, b);
+}
