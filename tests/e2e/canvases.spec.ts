@@ -4,7 +4,7 @@ import { PNG } from 'pngjs';
 import { termHue } from '../../src/ui/core/theme/termHue.ts';
 import { test, whileVisible } from './fixtures.ts';
 import { advanceBy, advanceUntil, type Box, boxOf, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
-import { actionButton, openView, timeline } from './navigation.ts';
+import { actionButton, openView, pressShortcut, timeline } from './navigation.ts';
 
 /** The largest difference in a colour channel at which a pixel still matches. Thin lines are antialiased. */
 const TOLERANCE = 24;
@@ -89,6 +89,45 @@ for (const theme of ['light', 'dark'] as const) {
     });
   });
 }
+
+test('every canvas follows the pixel ratio while the run is paused', async ({ page }) => {
+  await openPage(page);
+  await inPage(page, (run) => run.act({ type: 'workload', rate: 5, reads: 0, keys: 1 }));
+  await advanceBy(page, 2 * SECOND);
+  const devtools = await page.context().newCDPSession(page);
+  const ratios = () =>
+    page
+      .locator('canvas:visible')
+      .evaluateAll((canvases: HTMLCanvasElement[]) => [
+        ...new Set(
+          canvases.flatMap((canvas) => [canvas.width / canvas.clientWidth, canvas.height / canvas.clientHeight]).map(Math.round),
+        ),
+      ]);
+  async function expectToFollow(selector: string): Promise<void> {
+    await expect(page.locator(`${selector} canvas[width]`).first()).toBeVisible();
+    for (const deviceScaleFactor of [2, 1]) {
+      await devtools.send('Emulation.setDeviceMetricsOverride', {
+        width: 0,
+        height: 0,
+        ...page.viewportSize(),
+        deviceScaleFactor,
+        mobile: false,
+      });
+      // The emulation sends no event. Another media type makes Chromium evaluate its media queries, as a real change would.
+      await page.emulateMedia({ media: deviceScaleFactor === 1 ? null : 'screen' });
+      await expect.poll(ratios, selector).toEqual([deviceScaleFactor]);
+    }
+  }
+
+  await expectToFollow('[data-region="workload"]');
+  for (const view of ['timeline', 'sequence', 'history'] as const) {
+    await openView(page, view);
+    await expectToFollow(`[data-region="${view === 'timeline' ? 'lanes' : view}"]`);
+  }
+  await pressShortcut(page, '?');
+  await page.locator('[data-legend-section="messages"] summary').click();
+  await expectToFollow('[data-legend-section]');
+});
 
 test("forced colours keep the fills of entries and quorum dots, in the system's theme", async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });

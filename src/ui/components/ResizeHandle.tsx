@@ -6,6 +6,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } fr
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { startDrag } from '../core/drag.ts';
 import { useSettings } from '../core/hooks.ts';
+import { observeSizes } from '../core/rendering/observeSizes.ts';
 import type { ResizableRegion } from '../core/stores/settings.ts';
 import { applyRegionSize, applyRegionSizes } from '../core/theme/applyTheme.ts';
 import styles from './ResizeHandle.module.css';
@@ -33,13 +34,10 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
     const parent = handle.current?.parentElement;
     const layout = parent?.closest('main');
     if (parent == null || layout == null) return;
-    const observer = new ResizeObserver(() => {
+    return observeSizes([parent, layout], () => {
       setSize(Math.round(extent(parent, side)));
       setLayoutSize(extent(layout, side));
     });
-    observer.observe(parent);
-    observer.observe(layout);
-    return () => observer.disconnect();
   }, [side]);
 
   /** Saves a size, clamped to what the layout allows. */

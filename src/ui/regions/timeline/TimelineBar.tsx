@@ -20,8 +20,8 @@ import {
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
-import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
+import { useCanvasSize } from '../../core/useCanvasSize.ts';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import { MIN_SPAN, type Plot, RIGHT_MARGIN, type Span, spanFor, xOf } from './geometry.ts';
 import { createMarkerRow } from './markerRow.ts';
@@ -111,8 +111,8 @@ export const TimelineBar = memo(function TimelineBar({
     const playhead = shown.playhead();
     const { live } = shown.timeline();
     span.current = excerpt ?? spanFor(playhead, live, zoom.current, span.current);
-    // In a column, the span's margin alone is too narrow for the playhead's time, which would cover the newest markers.
-    const timeWidth = form === 'scrubber' || form === 'lanes' ? 5 * tokens.px('--fs-0') : 0;
+    // The span's margin alone can be too narrow for the playhead's time, which would then hide the newest label.
+    const timeWidth = (live < 100 * SECOND ? 5 : 6.25) * tokens.px('--fs-0');
     const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
     plot.current = { ...span.current, left: NAMES_WIDTH, right };
     const { playing } = shown.state();

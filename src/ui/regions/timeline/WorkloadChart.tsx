@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { usePainter, usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { type CanvasSize, prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
-import { useCanvasSize } from '../../core/rendering/useCanvasSize.ts';
+import { useCanvasSize } from '../../core/useCanvasSize.ts';
 import type { Plot } from './geometry.ts';
 import { formatLatency, paintChart } from './paintWorkloadChart.ts';
 import styles from './WorkloadChart.module.css';

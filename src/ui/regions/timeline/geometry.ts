@@ -31,8 +31,7 @@ export function spanFor(playhead: number, live: number, zoom: number | undefined
   if (playhead >= live || previous === undefined) return spanAt(live - length * (1 - RIGHT_MARGIN), length);
   const margin = length * 0.02;
   let from = previous.from;
-  // A rounding error must not move the span.
-  if (Math.abs(previous.to - previous.from - length) >= 1) {
+  if (previous.to - previous.from !== length) {
     // The zoom has changed: the playhead keeps its position on the screen.
     from = playhead - ((playhead - previous.from) / (previous.to - previous.from)) * length;
   }

@@ -9,10 +9,11 @@ import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 test('the burst is searched for again only after the playhead has passed an event', () => {
-  Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
+  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   app.scheduler.attach(undefined);
+  vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
   const controller = createController(app);
   const canvas = document.createElement('canvas');
   const size = { width: 800, height: 400, pixelRatio: 1 };

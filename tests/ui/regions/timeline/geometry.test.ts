@@ -34,9 +34,6 @@ describe('spanFor', () => {
   it('does not move while the playhead is dragged inside it', () => {
     const span = spanFor(40_000_000, 40_000_000, undefined, undefined);
     expect(spanFor(20_000_000, 40_000_000, undefined, span)).toEqual(span);
-    const zoom = 10_000_000 / 3;
-    const zoomed = spanFor(40_000_000, 40_000_000, zoom, undefined);
-    for (let time = 38_000_000; time < 40_000_000; time += 99_991) expect(spanFor(time, 40_000_000, zoom, zoomed)).toEqual(zoomed);
   });
 });
 

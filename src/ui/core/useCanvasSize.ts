@@ -1,0 +1,40 @@
+/** Tracks the size and the pixel ratio that a painter passes to `prepareCanvas`. */
+import { type RefObject, useEffect, useRef, useSyncExternalStore } from 'react';
+import { useApp } from './appContext.tsx';
+import { observeSizes } from './rendering/observeSizes.ts';
+import type { CanvasSize } from './rendering/prepareCanvas.ts';
+
+/** Renders again when the ratio changes. */
+export function usePixelRatio(): number {
+  return useSyncExternalStore(subscribeToPixelRatio, () => devicePixelRatio);
+}
+
+/** A move to another screen need not resize the window. A media query reports that, but only for the ratio that it names. */
+function subscribeToPixelRatio(onChange: () => void): () => void {
+  const subscription = new AbortController();
+  const { signal } = subscription;
+  function watch(): void {
+    matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener('change', watch, { signal, once: true });
+    onChange();
+  }
+  watch();
+  window.addEventListener('resize', onChange, { signal });
+  return () => subscription.abort();
+}
+
+/** The size is 0 until the element is laid out. Each change gives it a new identity, and calls the painters. */
+export function useCanvasSize(element: RefObject<Element | null>): RefObject<CanvasSize> {
+  const { scheduler } = useApp();
+  const pixelRatio = usePixelRatio();
+  const size = useRef({ width: 0, height: 0, pixelRatio });
+  useEffect(
+    () =>
+      observeSizes([element.current], ([entry]) => {
+        const { width, height } = entry?.contentRect ?? size.current;
+        size.current = { width, height, pixelRatio };
+        scheduler.invalidate();
+      }),
+    [element, pixelRatio, scheduler],
+  );
+  return size;
+}

@@ -1,0 +1,50 @@
+/** The scrubber under a mouse, fingers and keys. */
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, boxOf, inPage, openPage, SECOND } from './helpers.ts';
+import { timeline } from './navigation.ts';
+import { pointersOf } from './pointers.ts';
+
+test('the scrubber names its markers, and a cancelled drag returns the playhead', async ({ page }) => {
+  await openPage(page);
+  await advanceBy(page, 8 * SECOND);
+  await inPage(page, (run) => {
+    for (const member of [2, 1]) run.act({ type: 'crash', member });
+  });
+  await advanceBy(page, 1000);
+  const { mouse, touch, secondTouch } = await pointersOf(page);
+  const box = await boxOf(timeline(page));
+  const at = (share: number) => ({ x: box.x + share * box.width, y: box.y + box.height / 2 });
+  const label = at(0.85);
+  const tooltip = page.getByRole('tooltip').filter({ hasText: 'crash n1, n2' });
+  const playhead = () => inPage(page, (run) => run.playhead());
+
+  await test.step('the mouse, a key and a tap each name a marker', async () => {
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await page.mouse.move(label.x, label.y);
+    await expect(tooltip).toBeVisible();
+    await page.mouse.move(0, 0);
+    await expect(tooltip).toBeHidden();
+    await timeline(page).press('ArrowDown');
+    await expect(tooltip).toBeVisible();
+    await timeline(page).press('End');
+    await expect(tooltip).toBeHidden();
+    await touch.down(label);
+    await touch.up();
+    await expect(tooltip).toBeVisible();
+  });
+
+  await test.step('Esc and a second finger each cancel a drag', async () => {
+    const origin = await playhead();
+    for (const pointer of [mouse, touch]) {
+      await pointer.down(at(0.7));
+      await pointer.move(at(0.3));
+      await expect.poll(playhead).toBeLessThan(origin / 2);
+      await (pointer === mouse ? page.keyboard.press('Escape') : secondTouch.down(at(0.6)));
+      await pointer.move(at(0.2));
+      await pointer.up();
+      await expect.poll(playhead).toBe(origin);
+    }
+    await secondTouch.up();
+  });
+});
