@@ -7,10 +7,11 @@ import type { Page } from 'playwright';
 const STEPS = 40;
 const SECOND = 1_000_000;
 
-export type CallCounts = Readonly<Record<'heartbeats' | 'election' | 'keys' | 'put', number>>;
+export type CallCounts = Readonly<Record<'heartbeats' | 'election' | 'keys' | 'put' | 'scrub', number>>;
 
 /**
- * Steps a paused page through heartbeats, an election and a put, and types the ten keys of that put.
+ * Steps a paused page through heartbeats, an election and a put, and types the ten keys of that put. `scrub` is the mean
+ * of the moves that then drag the scrubber backwards through 20 s of a workload.
  *
  * @param open loads the page in English and in Detailed. Counting begins before it, because optimized code is not counted.
  */
@@ -47,6 +48,19 @@ export async function countCallsOfScenes(page: Page, open: () => Promise<unknown
   });
   await page.keyboard.press('Enter');
   const put = await countSteps(80_000);
+
+  await advanceTo(`etcdscope.run().live() + ${SECOND}`);
+  await page.keyboard.type('fault workload 10/s\n').then(whenIdle);
+  await advanceTo(`etcdscope.run().live() + ${20 * SECOND}`);
+  const box = await page.locator('[data-region="timeline"] canvas').first().boundingBox();
+  if (box === null) throw new Error('The scrubber is not visible.');
+  const moveTo = (share: number) => page.mouse.move(box.x + share * box.width, box.y + box.height - 6).then(whenIdle);
+  await moveTo(0.8);
+  await page.mouse.down();
+  const drag = await count(async () => {
+    for (let step = 1; step <= STEPS; step++) await moveTo(0.8 - (0.4 * step) / STEPS);
+  });
+  await page.mouse.up();
   await session.detach();
-  return { heartbeats, election, keys, put };
+  return { heartbeats, election, keys, put, scrub: Math.round(drag / STEPS) };
 }

@@ -13,11 +13,15 @@ import { CLUSTER, tablesAt } from './frame/tablesAt.ts';
 
 /** Rows between two keyframes. */
 const KEYFRAME_INTERVAL = 8_192;
+/** Rows between two of the keyframes that are kept only near the playhead. */
+const NEARBY_INTERVAL = 256;
 
 export interface FrameBuilder {
   readonly recording: Recording;
   /** Immutable copies of the fold at regular positions, ascending. The first is at the start of the recording. */
   readonly keyframes: Fold[];
+  /** The keyframe that was loaded last, and closer ones up to the next. A drag backwards thus folds few rows for each move. */
+  nearby: Fold[];
   fold: Fold;
   time: number;
   frame: Frame;
@@ -37,6 +41,7 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
   const frameBuilder: FrameBuilder = {
     recording,
     keyframes: [cloneFold(fold)],
+    nearby: [],
     fold,
     time: 0,
     frame: frameOfFold(cloneFold(fold), 0, recording),
@@ -51,11 +56,13 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
 /** Moves to `time` and returns the frame, which includes the rows at that instant. */
 export function project(frameBuilder: FrameBuilder, time: number): Frame {
   if (time < frameBuilder.time || hasKeyframeBetween(frameBuilder, time)) seekToKeyframe(frameBuilder, time);
-  const { recording, fold } = frameBuilder;
+  const { recording, fold, nearby } = frameBuilder;
+  const nearbyEnd = nearby[0] === undefined ? 0 : nearby[0].position + KEYFRAME_INTERVAL;
   while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
     const row = recordedRow(recording, fold.position);
     foldRow(fold, row, recording);
     addKeyframeIfDue(frameBuilder.keyframes, fold);
+    if (fold.position < nearbyEnd) addKeyframeIfDue(nearby, fold, NEARBY_INTERVAL);
   }
   settleChanges(fold, Math.min(Math.floor(time) + 1, recording.live), recording);
   settleFold(fold, time);
@@ -68,12 +75,13 @@ export function project(frameBuilder: FrameBuilder, time: number): Frame {
 export function resetFrameBuilder(frameBuilder: FrameBuilder, fold: Fold): void {
   frameBuilder.keyframes.splice(0, frameBuilder.keyframes.length, fold);
   loadKeyframe(frameBuilder, fold);
+  frameBuilder.topology = -1;
 }
 
 /** Stores a copy of the fold the first time that it reaches a keyframe position. */
-export function addKeyframeIfDue(keyframes: Fold[], fold: Fold): void {
+export function addKeyframeIfDue(keyframes: Fold[], fold: Fold, interval = KEYFRAME_INTERVAL): void {
   const last = keyframes.at(-1)?.position ?? -1;
-  if (isDue(fold, KEYFRAME_INTERVAL) && fold.position > last) keyframes.push(cloneFold(fold));
+  if (isDue(fold, interval) && fold.position > last) keyframes.push(cloneFold(fold));
 }
 
 /** Counts discrete changes of the frame. */
@@ -92,15 +100,20 @@ function hasKeyframeBetween({ recording, keyframes, fold }: FrameBuilder, time: 
 /** Loads the last keyframe before `time`. */
 function seekToKeyframe(frameBuilder: FrameBuilder, time: number): void {
   const { recording, keyframes } = frameBuilder;
+  const keyframe = keyframeAt(keyframes, recording, time);
+  if (frameBuilder.nearby[0] !== keyframe) frameBuilder.nearby = [keyframe];
+  loadKeyframe(frameBuilder, keyframeAt(frameBuilder.nearby, recording, time));
+}
+
+function keyframeAt(keyframes: readonly Fold[], recording: Recording, time: number): Fold {
   const keyframe = keyframes[keyframeBefore(keyframes, ({ position }) => recordedTime(recording, position - 1) <= time)];
   assert(keyframe !== undefined, 'there is a keyframe of the start');
-  loadKeyframe(frameBuilder, keyframe);
+  return keyframe;
 }
 
 function loadKeyframe(frameBuilder: FrameBuilder, keyframe: Fold): void {
   frameBuilder.fold = cloneFold(keyframe);
   frameBuilder.versions = [];
-  frameBuilder.topology = -1;
 }
 
 /** Binary search for the last keyframe that satisfies `before`, which the first always does. */

@@ -104,6 +104,21 @@ describe('the frame at a playhead', () => {
     expect(frameBuilder.keyframes.length).toBeGreaterThan(2);
   });
 
+  it('is the same at each move of a drag backwards, for which a bounded number of keyframes is kept', () => {
+    const frameBuilder = createFrameBuilder(recording, NAMES);
+    for (let time = END; time > 0; time -= 0.37 * SECOND)
+      expect(plain(project(frameBuilder, time))).toEqual(plain(fromScratch(recording, time)));
+    expect(frameBuilder.nearby.length).toBeGreaterThan(4);
+    expect(frameBuilder.nearby.length).toBeLessThanOrEqual(32);
+  });
+
+  it('keeps the cut links of a rewind that changes none', () => {
+    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const { cut } = project(frameBuilder, 9 * SECOND);
+    expect(project(frameBuilder, 8.5 * SECOND).cut).toBe(cut);
+    expect(project(frameBuilder, 6 * SECOND).cut).not.toEqual(cut);
+  });
+
   it('keeps what did not change', () => {
     const frameBuilder = createFrameBuilder(recording, NAMES);
     const before = project(frameBuilder, 2.51 * SECOND);

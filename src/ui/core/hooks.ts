@@ -57,6 +57,11 @@ export function useRunState<T>(select: (state: RunState) => T, equal?: Equal<T>)
   return useSelected(run.subscribe, run.state, select, equal);
 }
 
+/** While the user drags the playhead, nothing is animated, and the texts for screen readers wait for the drag to end. */
+export function useIsScrubbing(): boolean {
+  return useRunState((state) => state.isScrubbing === true);
+}
+
 /**
  * Selects from the drawn frame whenever its discrete state changes. Its time and heartbeats may be earlier ones: compare the time
  * with `hasPassed`, or use {@link useTimedFrame} or {@link usePainter}. Pass `equal` (e.g. zustand's `shallow`) if `select` builds

@@ -311,7 +311,7 @@ export function openPageRun(
       resetFrameTiming(clock);
       setTyping(clock, false);
       release();
-      update({ playing: true, isWaitingToStart: false, isClockHeld: false });
+      update({ playing: true, isWaitingToStart: false, isClockHeld: false, isScrubbing: false });
     },
     pause,
     holdClock(isClockHeld) {
@@ -324,6 +324,12 @@ export function openPageRun(
     stepBack,
     seek(time) {
       pause();
+      trace.publisher.markJump();
+      seekTo(Math.round(time));
+    },
+    scrub(time) {
+      if (!state().isScrubbing) pause();
+      update({ isScrubbing: true });
       trace.publisher.markJump();
       seekTo(Math.round(time));
     },

@@ -38,7 +38,7 @@ export interface StatePublisher {
   subscribe(listener: () => void): () => void;
   /** Publishes state changes immediately, without the frame. */
   update(changes: Partial<RunState>): void;
-  /** Publishes state changes immediately, and the frame at the next tick (immediately while paused or held). */
+  /** Publishes state changes immediately, and the frame at the next tick (immediately while the playhead is at rest). */
   publish(changes?: Partial<RunState>): void;
   /** Publishes the changes without throttling. This counts as a publish tick, so the painters redraw too. */
   publishNow(changes: Partial<RunState>): void;
@@ -47,7 +47,7 @@ export interface StatePublisher {
   isWithholding(): boolean;
   /** Sets `hasJumped` with the next frame that is published. */
   markJump(): void;
-  /** Sets `playing` to false and publishes the current frame. */
+  /** Ends playback or scrubbing, and publishes the current frame. */
   pause(): void;
   /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
   forceTick(): void;
@@ -112,6 +112,12 @@ export function createStatePublisher(
     if ((hasMoved || hasChanged) && state === before) notify();
   }
 
+  function isFrameDeferred(): boolean {
+    // While the run is opening, the frame is published without throttling.
+    const isAdvancing = state.playing && !state.isClockHeld && state.phase === 'ready';
+    return isAdvancing || state.isScrubbing === true || withholdCount > 0;
+  }
+
   return {
     state: () => state,
     publishedFrame: () => published,
@@ -128,9 +134,7 @@ export function createStatePublisher(
       ticks++;
       publishNow(changes);
     },
-    // While the run is opening, the frame is published without throttling.
-    publish: (changes = {}) =>
-      withholdCount > 0 || (state.playing && !state.isClockHeld && state.phase === 'ready') ? update(changes) : publishNow(changes),
+    publish: (changes = {}) => (isFrameDeferred() ? update(changes) : publishNow(changes)),
     async withhold(work) {
       withholdCount++;
       try {
@@ -143,7 +147,7 @@ export function createStatePublisher(
     markJump() {
       isJumpMarked = true;
     },
-    pause: () => publishNow({ playing: false }),
+    pause: () => publishNow({ playing: false, isScrubbing: false }),
     forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;
       isFirstFrameAfterTick = false;
@@ -166,7 +170,7 @@ export function createStatePublisher(
       timed = latest.frame;
       const hasChanged = isChange(latest);
       changedTickCount = hasChanged && !isSlow ? changedTickCount + 1 : 0;
-      if (hasChanged) publishNow({});
+      if (hasChanged || state.isScrubbing) publishNow({});
     },
     tickCount: () => ticks,
   };

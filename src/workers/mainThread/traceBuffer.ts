@@ -84,6 +84,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       playing: setup.place?.isPlaying ?? setup.startsPaused !== true,
       atLive: true,
       hasJumped: true,
+      isScrubbing: false,
       speed: 'auto',
       chosenSpeed: 'auto',
       factor: displayFactor(clock.choice.factor),

@@ -1,5 +1,5 @@
 /** Queries over the lines of a console session. */
-import { isLogOrProgressLine, type SessionLine } from '../../../console/index.ts';
+import { isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
 import type { ConsoleTab } from './consoleState.ts';
 
 /** Whether the line is an error message. Stderr also has blank lines, progress bars and the client's log. */
@@ -35,4 +35,10 @@ export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<
 export function typedLineOf(lines: readonly SessionLine[], command: number): string {
   const [echo, other] = lines.filter((line) => line.command === command && line.kind === 'echo' && line.text.trim() !== '');
   return echo?.kind === 'echo' && other === undefined ? echo.text : '';
+}
+
+/** When the session last printed a line or ended a command, up to `time`; µs. Its scrollback is the same at both times. */
+export function lastOutputAt({ lines, finished }: SessionState, time: number): number {
+  const times = [...lines.map(({ at }) => at), ...finished.map(({ until }) => until)];
+  return times.reduce((last, at) => (at <= time ? Math.max(last, at) : last), 0);
 }

@@ -112,9 +112,10 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
         }
       }
     }
+    const lingers = !run.state().isScrubbing && nowMs - awakeSince < LINGER_MS;
     if (!dirty && !hasPublished && run.state().playing && maySleep())
       sleepFor(run.state().factor <= SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
-    else if (dirty || run.state().playing || nowMs - awakeSince < LINGER_MS) requestTick();
+    else if (dirty || run.state().playing || lingers) requestTick();
   }
 
   function maySleep(): boolean {

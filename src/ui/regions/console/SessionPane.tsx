@@ -3,6 +3,7 @@
 import { type PointerEvent, type ReactNode, useId, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
+import { lastOutputAt } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { CommandLine } from './CommandLine.tsx';
@@ -51,7 +52,9 @@ export function SessionPane({
   const messages = useMessages().console;
   const run = useRun();
   const isTouch = useIsTouchForm();
-  const until = usePublishedFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
+  const until = usePublishedFrame((frame) =>
+    run.state().atLive ? Number.POSITIVE_INFINITY : lastOutputAt(tab.session, frame.time),
+  );
   const summaries = useMemberSummaries();
   const { roles } = useDisclosure();
   const input = useRef<HTMLInputElement>(null);

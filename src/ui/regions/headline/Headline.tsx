@@ -149,7 +149,9 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             ref={setLargeLine}
             key={leadership}
             className={styles.statement}
-            initial={leadership === firstLeadership.current || explanation === undefined ? false : FADE_FROM}
+            initial={
+              leadership === firstLeadership.current || explanation === undefined || run.state().isScrubbing ? false : FADE_FROM
+            }
             animate={{ opacity: 1 }}
             transition={{ duration: 0.18, ease: 'easeOut' }}
           >

@@ -34,6 +34,8 @@ interface LogCellProps {
   readonly selected: boolean;
   /** The text of a stop names this entry. Its mark continues if the text also names the next one. */
   readonly mark?: 'continues' | 'ends' | undefined;
+  /** The text names both this entry and the previous one. */
+  readonly followsMark?: boolean | undefined;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly motion: CellMotion | undefined;
@@ -57,6 +59,8 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       aria-selected={selected}
       data-member={member}
       data-mentioned={props.mark}
+      data-follows-mark={props.followsMark || undefined}
+      data-overwrites={motion?.overwritten && true}
       data-related={highlighted || undefined}
       {...(!isStreaming && {
         'aria-colindex': cell.index,

@@ -83,6 +83,7 @@ export function MemberRow(props: MemberRowProps) {
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
               highlighted={isHighlighted(highlighted, cell, column.isStartUp)}
               mark={markedCells[at] ? markAt(at) : undefined}
+              followsMark={markedCells[at] && markedCells[at - 1]}
               selected={isSelected(selected, cell)}
               motion={motion.cells.find(({ index }) => index === cell.index)}
             />

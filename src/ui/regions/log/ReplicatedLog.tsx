@@ -25,7 +25,7 @@ import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { startDrag, TOUCH_TOLERANCE } from '../../core/drag.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { useArrangement, useFrame, usePageState, useRun, useSelection } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useIsScrubbing, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useLatest } from '../../core/useLatest.ts';
@@ -105,8 +105,9 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
   const hasScrollbar = range === undefined && (isOpen || (overflows && (hidesRelevant || isZoomed || scroll !== undefined)));
   const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
   const tabbable = activeCell(active, rows, grid);
+  const isScrubbing = useIsScrubbing();
   // A user who works with the cells needs each to keep its entry.
-  const isStreaming = isBusy && active === undefined && tip === undefined;
+  const isStreaming = (isScrubbing && overflows) || (isBusy && active === undefined && tip === undefined);
   const keyOffset = useKeyOffset(layout.first, isStreaming);
   const wantsFocus = useRef(false);
   const hasFocus = useRef(false);

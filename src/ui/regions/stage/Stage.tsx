@@ -188,8 +188,8 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
   usePainter((shown, nowMs) => {
     const state = shown.discreteFrame();
     const next = shown.drawnFrame();
-    const { playing } = shown.state();
-    if (playing && nowMs - described.current.atMs < SCREEN_READER_INTERVAL_MS) return;
+    const { playing, isScrubbing } = shown.state();
+    if (isScrubbing || (playing && nowMs - described.current.atMs < SCREEN_READER_INTERVAL_MS)) return;
     // Besides the discrete state, it has the leases' countdowns and the number of messages.
     if (state === described.current.state && next.leases.length === 0 && next.flights.length === frame.flights.length) return;
     described.current = { state, atMs: nowMs };

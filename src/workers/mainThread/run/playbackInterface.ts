@@ -25,6 +25,8 @@ export interface RunState {
   readonly atLive: boolean;
   /** The published frame was reached by opening, seeking or going back, rather than by playing or stepping forward. */
   readonly hasJumped: boolean;
+  /** The user is dragging the playhead: see `scrub`. */
+  readonly isScrubbing?: boolean;
   readonly speed: Speed;
   /** The last speed that was not temporary. */
   readonly chosenSpeed: Speed;
@@ -122,6 +124,11 @@ export interface RunPlayback {
   stepBack(): void;
   /** Shows any moment between 0 and live; pauses. */
   seek(time: number): void;
+  /**
+   * Seeks as one move of a drag. The frame is published in the next animation frame, so that the page renders and lays it out once.
+   * The drag ends with the next `seek`, `pause` or `play`.
+   */
+  scrub(time: number): void;
   backToLive(): void;
   /**
    * Again: plays from just before the user's latest command or fault, or all of one pause, to the playhead, and pauses. Until then,

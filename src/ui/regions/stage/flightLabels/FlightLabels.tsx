@@ -35,7 +35,7 @@ export function FlightLabels({ plan, onChange }: FlightLabelsProps) {
   }
   function updateList(): void {
     // React may render once more to find that a state is unchanged.
-    if (sent.current !== groups) setGroups(sent.current);
+    if (sent.current !== groups && !run.state().isScrubbing) setGroups(sent.current);
   }
   usePainter(update, 'second');
   // The list needs a layout, so it waits for a publish tick.

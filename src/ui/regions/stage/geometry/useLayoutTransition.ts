@@ -4,21 +4,28 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
+import { useIsScrubbing } from '../../../core/hooks.ts';
 import { interpolateLayout, type StageLayout } from './layout.ts';
+
+/** How long members and walls take to reach a new state. */
+export function useTransitionMs(): number {
+  const { tokens } = useApp();
+  return useIsScrubbing() ? 0 : tokens.ms('--dur-wall');
+}
 
 /** The layout in transition to `target`, so that everything positioned by it moves together. */
 export function useLayoutTransition(target: StageLayout, animatesResize: boolean): StageLayout {
-  const { tokens, scheduler } = useApp();
+  const { scheduler } = useApp();
+  const duration = useTransitionMs();
   const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
   const layout = useMemo(
     () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.fraction) : target),
     [transition, target],
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `animatesResize` alone must not restart a transition
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `animatesResize` or `duration` alone must not restart a transition
   useLayoutEffect(() => {
     const from = shown.current;
-    const duration = tokens.ms('--dur-wall');
     const isReseated = deepEqual(from.box, target.box) && (from.isMoving || seatsKey(from) !== seatsKey(target));
     if (!(animatesResize || isReseated) || deepEqual(from.members, target.members) || duration === 0) return;
     let since: number | undefined;
@@ -35,7 +42,7 @@ export function useLayoutTransition(target: StageLayout, animatesResize: boolean
       }
     }, 'frame');
     return () => void stop();
-  }, [target, tokens, scheduler]);
+  }, [target, scheduler]);
   useLayoutEffect(() => {
     shown.current = layout;
   }, [layout]);

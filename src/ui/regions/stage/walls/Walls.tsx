@@ -4,7 +4,7 @@ import { AnimatePresence, m } from 'framer-motion';
 import { deepEqual } from '../../../../base/index.ts';
 import { type Frame, type IslandAbility, islandAbility } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { linksAcross } from '../../../core/run/linkLists.ts';
@@ -12,13 +12,14 @@ import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { type Point, segmentsOf } from '../geometry/primitives.ts';
 import { round, roundedPath, segmentsPath } from '../geometry/svgPaths.ts';
+import { useTransitionMs } from '../geometry/useLayoutTransition.ts';
 import type { IslandView, OneWayView, WallView } from '../plan/placePartition.ts';
 import type { DragPreview } from './useStageDrag.ts';
 import styles from './Walls.module.css';
 
 /** Shades the islands that have no quorum. */
 export function IslandShading({ islands }: { readonly islands: readonly IslandView[] }) {
-  const { tokens } = useApp();
+  const duration = useTransitionMs() / 1000;
   return (
     <AnimatePresence>
       {islands.map(
@@ -33,7 +34,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
               initial={{ opacity: 0 }}
               animate={{ opacity: 1 }}
               exit={{ opacity: 0 }}
-              transition={{ duration: tokens.ms('--dur-wall') / 1000 }}
+              transition={{ duration }}
             />
           ),
       )}
@@ -85,8 +86,7 @@ function statusOf(frame: Frame, { label, members }: IslandView): { term: number;
 
 export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]; readonly onRemove: (links: Links) => void }) {
   const messages = useMessages().stage;
-  const { tokens } = useApp();
-  const duration = tokens.ms('--dur-wall') / 1000;
+  const duration = useTransitionMs() / 1000;
   return (
     <AnimatePresence>
       {walls.map((wall) => {
