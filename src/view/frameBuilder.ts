@@ -20,7 +20,7 @@ export interface FrameBuilder {
   readonly recording: Recording;
   /** Immutable copies of the fold at regular positions, ascending. The first is at the start of the recording. */
   readonly keyframes: Fold[];
-  /** The keyframe that was loaded last, and closer ones up to the next. A drag backwards thus folds few rows for each move. */
+  /** The keyframe of the latest short rewind, and closer ones up to the next. A drag backwards thus folds few rows a move. */
   nearby: Fold[];
   fold: Fold;
   time: number;
@@ -101,8 +101,10 @@ function hasKeyframeBetween({ recording, keyframes, fold }: FrameBuilder, time: 
 function seekToKeyframe(frameBuilder: FrameBuilder, time: number): void {
   const { recording, keyframes } = frameBuilder;
   const keyframe = keyframeAt(keyframes, recording, time);
-  if (frameBuilder.nearby[0] !== keyframe) frameBuilder.nearby = [keyframe];
-  loadKeyframe(frameBuilder, keyframeAt(frameBuilder.nearby, recording, time));
+  // A long jump is no part of a drag, so it would pay for keyframes that it never uses.
+  const isShortRewind = time < frameBuilder.time && frameBuilder.fold.position - keyframe.position < 2 * KEYFRAME_INTERVAL;
+  if (frameBuilder.nearby[0] !== keyframe) frameBuilder.nearby = isShortRewind ? [keyframe] : [];
+  loadKeyframe(frameBuilder, isShortRewind ? keyframeAt(frameBuilder.nearby, recording, time) : keyframe);
 }
 
 function keyframeAt(keyframes: readonly Fold[], recording: Recording, time: number): Fold {

@@ -90,7 +90,7 @@ async function measure(page: Page, act: () => Promise<void>): Promise<Work> {
 
 test('heartbeats, an election, a put, typing and a move of the scrubber make a bounded number of calls', async ({ page }) => {
   const counts = await countCallsOfScenes(page, () => openPage(page));
-  const limits = { heartbeats: 450_000, election: 700_000, keys: 130_000, put: 1_200_000, scrub: 100_000 };
+  const limits = { heartbeats: 450_000, election: 700_000, keys: 130_000, put: 1_200_000, scrub: 75_000 };
   for (const scene of ['heartbeats', 'election', 'keys', 'put', 'scrub'] as const) {
     expect(counts[scene], `${scene}: the counter works`).toBeGreaterThan(1_000);
     expect.soft(counts[scene], scene).toBeLessThan(limits[scene]);

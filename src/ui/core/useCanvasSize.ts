@@ -1,16 +1,19 @@
 /** Tracks the size and the pixel ratio that a painter passes to `prepareCanvas`. */
-import { type RefObject, useEffect, useRef, useSyncExternalStore } from 'react';
+import { type RefObject, useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
 import { useApp } from './appContext.tsx';
+import type { Scheduler } from './rendering/frameScheduler.ts';
 import { observeSizes } from './rendering/observeSizes.ts';
 import type { CanvasSize } from './rendering/prepareCanvas.ts';
 
 /** Renders again when the ratio changes. */
 export function usePixelRatio(): number {
-  return useSyncExternalStore(subscribeToPixelRatio, () => devicePixelRatio);
+  const { scheduler } = useApp();
+  const subscribe = useCallback((onChange: () => void) => subscribeToPixelRatio(scheduler, onChange), [scheduler]);
+  return useSyncExternalStore(subscribe, () => devicePixelRatio);
 }
 
 /** A move to another screen need not resize the window. A media query reports that, but only for the ratio that it names. */
-function subscribeToPixelRatio(onChange: () => void): () => void {
+function subscribeToPixelRatio(scheduler: Scheduler, onChange: () => void): () => void {
   const subscription = new AbortController();
   const { signal } = subscription;
   function watch(): void {
@@ -19,6 +22,8 @@ function subscribeToPixelRatio(onChange: () => void): () => void {
   }
   watch();
   window.addEventListener('resize', onChange, { signal });
+  // A browser that sends neither event is noticed at the next paint.
+  signal.addEventListener('abort', scheduler.register(onChange, 'publish'));
   return () => subscription.abort();
 }
 

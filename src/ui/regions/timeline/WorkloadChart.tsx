@@ -6,7 +6,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { usePainter, usePublishedFrame, useRun } from '../../core/hooks.ts';
+import { useIsScrubbing, usePainter, usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { type CanvasSize, prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import { useCanvasSize } from '../../core/useCanvasSize.ts';
 import type { Plot } from './geometry.ts';
@@ -54,6 +54,7 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
 
   const { workload = [] } = run.timeline();
   const rows = workloadSamples(workload, Math.max(workload[0]?.second ?? second + 1, second - MAX_TABLE_ROWS + 1), second);
+  const tableRows = useIsScrubbing() ? [] : rows;
   const last = rows.at(-1);
   return (
     <section className={styles.chart} aria-label={messages.title} data-region="workload">
@@ -85,7 +86,7 @@ export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: P
             </tr>
           </thead>
           <tbody>
-            {rows.map((row) => (
+            {tableRows.map((row) => (
               <tr key={row.second}>
                 <th scope="row">{`${row.second}–${row.second + 1} s`}</th>
                 <td>{row.ok}</td>

@@ -60,22 +60,24 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
     const { left, radius, marker } = hitTest(event);
     const { atLive, playing } = run.state();
     const origin = run.playhead();
-    const seekTo = ({ clientX }: { readonly clientX: number }) => seek(timeOf(plot.current, clientX - left));
+    const timeAt = ({ clientX }: { readonly clientX: number }) => timeOf(plot.current, clientX - left);
     startDrag(event.currentTarget, event.nativeEvent, {
       tolerance: marker === undefined ? 0 : radius,
       onStart() {
         // A finger cannot hover, so its press names the marker.
         pointAt(event.pointerType === 'touch' ? marker : undefined);
-        if (marker === undefined) seekTo(event);
+        if (marker === undefined) seek(timeAt(event));
         else seekBefore(marker);
       },
       onMove(move) {
         closeTooltip();
-        seekTo(move);
+        run.scrub(timeAt(move));
+        scheduler.wake();
       },
+      onDrop: () => run.pause(),
       onCancel() {
         closeTooltip();
-        seek(atLive ? run.live() : origin);
+        run.seek(atLive ? run.live() : origin);
         if (playing) run.play();
       },
     });
