@@ -9,14 +9,16 @@ export const ToolsSlot = createContext<HTMLElement | null | undefined>(undefined
 interface ViewHeaderProps {
   readonly title: ReactNode;
   readonly titleId?: string;
+  /** Only screen readers get the title. */
+  readonly hidesTitle?: boolean;
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }
 
-export function ViewHeader({ title, titleId, className = '', children }: ViewHeaderProps) {
+export function ViewHeader({ title, titleId, hidesTitle = false, className = '', children }: ViewHeaderProps) {
   const slot = useContext(ToolsSlot);
   const heading = (
-    <h2 id={titleId} className={slot === undefined ? styles.title : 'visually-hidden'}>
+    <h2 id={titleId} className={slot === undefined && !hidesTitle ? styles.title : 'visually-hidden'}>
       {title}
     </h2>
   );

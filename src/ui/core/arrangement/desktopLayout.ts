@@ -65,7 +65,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && view !== 'store';
   const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const hasView = view !== 'log' || (drawn.log && !isLogBelowStage) || drawn.card;
-  const isLowForPanel = !hasPanelColumn(input) && height < (input.isPresentationMode ? 680 : 600);
+  const isLowForPanel = !hasPanelColumn(input) && height < (input.isPresentationMode ? 800 : 600);
 
   function placePanels(): DesktopLayout['panels'] {
     if (!hasView) return 'instead';

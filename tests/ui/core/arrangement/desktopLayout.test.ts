@@ -45,7 +45,7 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['a panel and a time view', { panel: 'rules', view: 'events' }, { column: 'events', panels: 'below' }],
   ['a panel and the Store', { panel: 'rules', view: 'store' }, { column: 'store', panels: 'below' }],
   ['a panel in a low window', { panel: 'rules', height: 599 }, { column: 'panel', panels: 'instead', isLowForPanel: true }],
-  ['a panel on a low projector', { panel: 'rules', isPresentationMode: true }, { panels: 'instead' }],
+  ['a panel on a low projector', { panel: 'rules', isPresentationMode: true, height: 720 }, { panels: 'instead' }],
   ['a panel in a wide window', { panel: 'rules', width: 1600 }, { column: 'log', panels: 'beside' }],
   ['the same beside a task', { panel: 'rules', width: 1600, text: 'task' }, { column: 'log', panels: 'below' }],
   ['the server log', { panel: 'memberLog' }, { column: 'panel', panels: 'instead' }],

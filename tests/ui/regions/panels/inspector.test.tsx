@@ -34,8 +34,9 @@ async function open(scene: Scene) {
     select: (item: Selectable | undefined) => app.selection.getState().select(item),
     cells: (row: string) => [...page.querySelectorAll(`${row} > *`)].map((cell) => cell.textContent),
     async click(text: string) {
-      await shows(text);
-      [...page.querySelectorAll('button')].find((button) => button.textContent?.includes(text))?.click();
+      const isNamed = (button: Element) => (button.getAttribute('aria-label') ?? button.textContent).includes(text);
+      const button = await vi.waitUntil(() => [...page.querySelectorAll('button')].find(isNamed), { timeout: WAIT_TIMEOUT_MS });
+      button.click();
     },
     announces: (text: string) =>
       vi.waitFor(() => expect(page.querySelector('.visually-hidden[aria-live]')?.textContent).toBe(text), {

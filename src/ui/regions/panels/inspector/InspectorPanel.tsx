@@ -1,7 +1,7 @@
 /** The inspector: shows the view for the selected item, or an overview while nothing is selected. */
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
-import { Button } from '../../../components/Button.tsx';
+import { IconButton } from '../../../components/Button.tsx';
 import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
@@ -15,6 +15,7 @@ import { MessageView } from './message/MessageView.tsx';
 import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
 import { HeadlineView } from './overview/HeadlineView.tsx';
 import { Overview } from './overview/Overview.tsx';
+import { TitleSlot } from './parts/InspectorView.tsx';
 import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
 import { WhyBack } from './why/WhyBack.tsx';
@@ -25,26 +26,29 @@ export function InspectorPanel() {
   const { explanations } = useDisclosure();
   const selected = useSelection(({ selected }) => (selected?.type === 'headline' && !explanations ? undefined : selected));
   const [announcement, setAnnouncement] = useState('');
-  const tools = (
+  const [titleSlot, setTitleSlot] = useState<HTMLElement | null>(null);
+  const heading = (
     <>
       <WhyBack />
+      <div ref={setTitleSlot} className={styles.title} />
       {selected !== undefined && (
-        <Button
+        <IconButton
+          icon="menu"
+          label={texts.overview.button}
+          title={texts.overview.button}
           kind="quiet"
           onClick={({ currentTarget }) => {
             focusPanel(currentTarget);
             selection.getState().select(undefined);
           }}
-        >
-          {texts.overview.button}
-        </Button>
+        />
       )}
     </>
   );
   return (
-    <Panel panel="inspector" tools={tools}>
+    <Panel panel="inspector" heading={heading}>
       {/* The key discards the previous item's query results and scroll position. */}
-      <Body key={JSON.stringify(selected)} type={selected?.type} onTitle={setAnnouncement}>
+      <Body key={JSON.stringify(selected)} type={selected?.type} titleSlot={titleSlot} onTitle={setAnnouncement}>
         {viewOf(selected)}
       </Body>
       <p className="visually-hidden" aria-live="polite">
@@ -82,37 +86,38 @@ function viewOf(item: Selectable | undefined): ReactNode {
 
 interface BodyProps {
   readonly type: Selectable['type'] | undefined;
+  readonly titleSlot: HTMLElement | null;
   /** Called once, when the view's title has loaded. Later changes are not reported, so that playback stays silent. */
   readonly onTitle: (title: string) => void;
   readonly children: ReactNode;
 }
 
-/** The scrolling part. A link in it replaces it, so the panel takes over the focus. */
-function Body({ type, onTitle, children }: BodyProps) {
+/** Holds a view. A link in the view replaces it, so the panel takes over the focus. */
+function Body({ type, titleSlot, onTitle, children }: BodyProps) {
   const body = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = body.current;
     return () => {
-      if (element?.contains(document.activeElement)) focusPanel(element);
+      const focused = [element, titleSlot].find((part) => part?.contains(document.activeElement));
+      if (focused) focusPanel(focused);
     };
-  }, []);
+  }, [titleSlot]);
   useEffect(() => {
-    const element = body.current;
-    if (element === null) return;
+    if (titleSlot === null) return;
     const reportTitle = () => {
-      const title = element.querySelector('h3')?.textContent;
+      const title = titleSlot.querySelector('h3')?.textContent;
       if (!title) return;
       observer.disconnect();
       onTitle(title);
     };
     const observer = new MutationObserver(reportTitle);
-    observer.observe(element, { childList: true, subtree: true });
+    observer.observe(titleSlot, { childList: true, subtree: true });
     reportTitle();
     return () => observer.disconnect();
-  }, [onTitle]);
+  }, [titleSlot, onTitle]);
   return (
     <div ref={body} className={styles.body} data-inspected={type ?? 'nothing'}>
-      <div className={styles.view}>{children}</div>
+      <TitleSlot value={titleSlot}>{children}</TitleSlot>
     </div>
   );
 }

@@ -13,6 +13,8 @@ import styles from './Panel.module.css';
 
 interface PanelProps {
   readonly panel: PanelId;
+  /** Shown instead of the panel's name. Where the panel is a tab, it has a row of its own. */
+  readonly heading?: ReactNode;
   /** Controls beside the title, such as the member selector. */
   readonly tools?: ReactNode;
   /** Text at the right end of the header. */
@@ -20,7 +22,7 @@ interface PanelProps {
   readonly children: ReactNode;
 }
 
-export function Panel({ panel, tools, note, children }: PanelProps) {
+export function Panel({ panel, heading, tools, note, children }: PanelProps) {
   const messages = useMessages().panels;
   const { arrangement } = useApp();
   const close = () => arrangement.dispatch({ type: 'closePanel', panel });
@@ -61,12 +63,13 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         close();
       }}
     >
-      <ViewHeader titleId={titleId} title={messages.names[panel]}>
+      <ViewHeader titleId={titleId} title={messages.names[panel]} hidesTitle={heading !== undefined}>
         {tools}
-        <span className={styles.note}>{note}</span>
+        {heading === undefined || isTab ? <span className={styles.note}>{note}</span> : heading}
         {isClosable && !isTab && (hasPanels || isMaximized) && <MaximizeButton region="panel" />}
         {isClosable && <CloseButton className={styles.close} label={messages.close(messages.names[panel])} onClick={close} />}
       </ViewHeader>
+      {heading !== undefined && isTab && <div className={styles.heading}>{heading}</div>}
       {children}
     </section>
   );

@@ -17,7 +17,8 @@ import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { QueryPending } from '../../shared/QueryPending.tsx';
-import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
+import { Code, Field, Fields, InspectLink, Note, Section } from '../parts/parts.tsx';
 import { RevisionLink } from '../parts/RevisionLink.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
 import { Why } from '../why/Why.tsx';
@@ -38,7 +39,7 @@ export function EntryView({ term, index }: LogPosition) {
   }));
   const report = result?.report;
   const title = messages.entry.title(index, term);
-  if (report === undefined) return <ViewHeader title={title}>{result ? messages.entry.notYet : <QueryPending />}</ViewHeader>;
+  if (report === undefined) return <InspectorView title={title}>{result ? messages.entry.notYet : <QueryPending />}</InspectorView>;
   const isCommitted = status.state === 'committed';
   const others = report.otherTerms.length > 0 && (
     <Section title={messages.entry.others(index)}>
@@ -50,17 +51,17 @@ export function EntryView({ term, index }: LogPosition) {
     </Section>
   );
   return (
-    <>
-      <ViewHeader title={title}>
+    <InspectorView title={title}>
+      <p>
         <span data-entry-state={status.state}>{messages.entry.state[status.state]}</span>
-      </ViewHeader>
+      </p>
       {!isCommitted && <Why subject={{ type: 'entry', term, index }} />}
       {others}
       {report.txn !== undefined && <TxnSection txn={report.txn} />}
       <Content report={report} status={status} messages={messages.entry} />
       <Holders holders={status.holders} index={index} />
       {isCommitted && <Why subject={{ type: 'entry', term, index }} />}
-    </>
+    </InspectorView>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The inspector's view of a causal event: what happened, why, and what it caused. A message's events show the message. */
+
 import { formatAction } from '../../../../../i18n/index.ts';
 import { type CausalEvent, describeAction, type EventRef, eventFields } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -8,8 +9,9 @@ import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { messageNameOf } from '../message/MessageOutcome.tsx';
 import { MessageView } from '../message/MessageView.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
-import { Code, Fields, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { Code, Fields, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
 import { useFollowCause } from '../why/useFollowCause.ts';
@@ -36,8 +38,8 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
   const isAtPlayhead = useTimedFrame((frame) => frame.time === event.at);
   const fields = eventFields(event);
   return (
-    <>
-      <ViewHeader title={titleOf(event)}>
+    <InspectorView title={titleOf(event)}>
+      <p>
         {'member' in event && event.member !== 0 && (
           <>
             <MemberLink member={event.member} /> ·{' '}
@@ -45,7 +47,7 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
         )}
         {formatClock(event.at)}{' '}
         {!isAtPlayhead && <LinkButton onClick={() => follow({ type: 'event', ref }, event.at)}>{texts.event.goTo}</LinkButton>}
-      </ViewHeader>
+      </p>
       <Why subject={{ type: 'event', ref }} />
       {fields.length > 0 && (
         <Section title={texts.event.details}>
@@ -57,7 +59,7 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
         </Section>
       )}
       <Effects eventRef={ref} />
-    </>
+    </InspectorView>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The inspector's view of a member: why it has its role, its replication progress if it leads, its Raft state and its timers. */
+
 import { offsetText } from '../../../../../base/index.ts';
 import {
   clockRateOf,
@@ -14,8 +15,9 @@ import {
 } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, usePublishedFrame } from '../../../../core/hooks.ts';
+import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
-import { Field, Fields, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { Field, Fields, Note, Section } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { ValueField } from '../parts/Value.tsx';
@@ -35,8 +37,7 @@ export function MemberView({ member }: { readonly member: number }) {
       ? stage[shown.health === 'threw' ? 'threw' : (stopLabelOf(shown)?.type ?? idleState(shown))]
       : texts.summary(state.isLearner ? stage.learner : stage.role[ROLE_OF[state.role]], state.term);
   return (
-    <>
-      <ViewHeader title={`${shown.name} · ${summary}`} />
+    <InspectorView title={`${shown.name} · ${summary}`}>
       {state === undefined && <p className={styles.note}>{texts.down(logEnd(shown.log))}</p>}
       {state?.role === 'StateLeader' && <ProgressTable progress={state.progress.filter((peer) => peer.member !== member)} />}
       <Why subject={{ type: 'role', member }} />
@@ -47,7 +48,7 @@ export function MemberView({ member }: { readonly member: number }) {
           <Why subject={{ type: 'term', member }} />
         </>
       )}
-    </>
+    </InspectorView>
   );
 }
 

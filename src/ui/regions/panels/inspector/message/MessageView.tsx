@@ -1,4 +1,5 @@
 /** The inspector's view of a message between members: its fields, what became of it, and why it was sent. */
+
 import {
   type MessageDetails,
   type MessageField,
@@ -10,14 +11,14 @@ import {
 } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { usePublishedFrame } from '../../../../core/hooks.ts';
+import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
-import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.tsx';
+import { Code, Fields, Note, Section, Table } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
 import { Why } from '../why/Why.tsx';
-import faults from './MessageFaultButtons.module.css';
 import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
 
@@ -34,16 +35,14 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
   const isWhyFirst = answer.result.fate.type === 'lost' || message.hasFault || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
   const why = <Why subject={{ type: 'flight', flight, sentAt }} />;
   return (
-    <>
-      <div className={faults.withHeader}>
-        <ViewHeader title={texts.title(messageNameOf(texts, type), type)}>
-          <MemberLink member={from} /> → <MemberLink member={to} /> · {texts.sent(formatClock(sentAt))} ·{' '}
-          <b data-fate={fate.type}>
-            {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
-          </b>
-        </ViewHeader>
-        <MessageFaultButtons message={message} />
-      </div>
+    <InspectorView title={texts.title(messageNameOf(texts, type), type)}>
+      <p>
+        <MemberLink member={from} /> → <MemberLink member={to} /> · {texts.sent(formatClock(sentAt))} ·{' '}
+        <b data-fate={fate.type}>
+          {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
+        </b>
+      </p>
+      <MessageFaultButtons message={message} />
       {isWhyFirst && why}
       <MessageFields message={message} />
       <MessageOutcome message={message} playhead={answer.playhead} />
@@ -53,7 +52,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
         </Section>
       )}
       {!isWhyFirst && why}
-    </>
+    </InspectorView>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The inspector's view of the headline: its two sentences, and the answers that explain them. It follows the playhead. */
+
 import { deepEqual } from '../../../../../base/index.ts';
 import { formatHeadline } from '../../../../../i18n/index.ts';
 import { headlineQuestions } from '../../../../../view/index.ts';
@@ -6,7 +7,7 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { useExplanation } from '../../../headline/useExplanation.ts';
-import { ViewHeader } from '../parts/parts.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
 import { OptionEffects } from '../why/OptionEffects.tsx';
 import { Why } from '../why/Why.tsx';
 
@@ -19,9 +20,9 @@ export function HeadlineView() {
   const effects = useHistoryQuery(`${revision}`, (history, now) => history.query('optionEffects', now));
   const [first, ...others] = subjects.map((subject) => <Why key={JSON.stringify(subject)} subject={subject} hidesOptionEffects />);
   return (
-    <>
-      <ViewHeader title={statement}>{reason}</ViewHeader>
+    <InspectorView title={statement}>
+      <p>{reason}</p>
       {[first, <OptionEffects key="options" effects={effects ?? []} />, ...others]}
-    </>
+    </InspectorView>
   );
 }

@@ -1,4 +1,5 @@
 /** The inspector while nothing is selected: says what can be clicked, and offers the same items as buttons. */
+
 import { useState } from 'react';
 import {
   type Flight,
@@ -17,7 +18,8 @@ import { RoleGlyph, roleName } from '../../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../../console/endpoint/useMemberSummaries.ts';
 import { describeFlight } from '../../../stage/canvas/FlightTooltip.tsx';
 import { memberPairs } from '../../../stage/geometry/layout.ts';
-import { InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
+import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
 import { useFollowCause } from '../why/useFollowCause.ts';
@@ -29,8 +31,8 @@ const MAX_ITEMS = 4;
 export function Overview() {
   const texts = useInspectorTexts().overview;
   return (
-    <>
-      <ViewHeader title={texts.title}>{texts.hint}</ViewHeader>
+    <InspectorView title={texts.title}>
+      <p>{texts.hint}</p>
       <Members />
       <Elections />
       <Faults />
@@ -38,7 +40,7 @@ export function Overview() {
       <Section title={texts.messages}>
         <FlightList flights={usePublishedFrame((frame) => frame.flights)} />
       </Section>
-    </>
+    </InspectorView>
   );
 }
 

@@ -1,4 +1,5 @@
 /** The inspector's views of a link, a partition and a revision, which need only the frame and the journal. */
+
 import { formatAction } from '../../../../../i18n/index.ts';
 import {
   describeAction,
@@ -15,7 +16,8 @@ import {
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { usePublishedFrame, useRun } from '../../../../core/hooks.ts';
-import { Code, Field, Fields, InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
+import { Code, Field, Fields, InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
@@ -43,8 +45,7 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   };
   const walls = frame.walls.filter((wall) => isWalled({ walls: [wall] }, a, b));
   return (
-    <>
-      <ViewHeader title={stage.linkMenu(nameOf(a), nameOf(b))} />
+    <InspectorView title={stage.linkMenu(nameOf(a), nameOf(b))}>
       <Section title={texts.link.directions}>
         <Fields>
           {direction(a, b)}
@@ -60,7 +61,7 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
       <Section title={texts.overview.messages}>
         <FlightList flights={frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b)} />
       </Section>
-    </>
+    </InspectorView>
   );
 }
 
@@ -76,8 +77,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
     ({ action }) => action.type === 'cut' && action.cause === `wall:${id}`,
   );
   return (
-    <>
-      <ViewHeader title={texts.title(formatClock(wall.since))} />
+    <InspectorView title={texts.title(formatClock(wall.since))}>
       <Section title={texts.groups}>
         {frame.islands.map((island) => (
           <p key={island.label}>
@@ -103,7 +103,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
             ))}
         </div>
       </Section>
-    </>
+    </InspectorView>
   );
 }
 
@@ -140,8 +140,8 @@ export function RevisionView({ revision }: { readonly revision: number }) {
     revision,
   );
   return (
-    <>
-      <ViewHeader title={texts.title(revision)}>{texts.definition}</ViewHeader>
+    <InspectorView title={texts.title(revision)}>
+      <p>{texts.definition}</p>
       <Section title={texts.origin}>
         {origin === undefined ? (
           <Note>{texts.unknown}</Note>
@@ -154,6 +154,6 @@ export function RevisionView({ revision }: { readonly revision: number }) {
         )}
       </Section>
       {origin !== undefined && <Why subject={{ type: 'entry', term: origin.term, index: origin.index }} />}
-    </>
+    </InspectorView>
   );
 }

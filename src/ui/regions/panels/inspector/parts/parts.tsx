@@ -5,22 +5,21 @@ import { termHue } from '../../../../core/theme/termHue.ts';
 import { useFollowCause } from '../why/useFollowCause.ts';
 import styles from './parts.module.css';
 
-/** The first lines of a view: what is inspected, and its state in a few words. */
-export function ViewHeader({ title, children }: { readonly title: ReactNode; readonly children?: ReactNode }) {
-  return (
-    <div className={styles.header}>
-      <h3>{title}</h3>
-      {children !== undefined && <p>{children}</p>}
-    </div>
-  );
+interface SectionProps {
+  readonly title: string;
+  /** Only screen readers get the title. */
+  readonly hidesTitle?: boolean;
+  readonly children: ReactNode;
 }
 
-/** A titled part of a view. Sections stand side by side when the inspector is maximized. */
-export function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+/** A titled part of a view. */
+export function Section({ title, hidesTitle = false, children }: SectionProps) {
   const titleId = useId();
   return (
     <section className={styles.section} aria-labelledby={titleId}>
-      <h4 id={titleId}>{title}</h4>
+      <h4 id={titleId} className={hidesTitle ? 'visually-hidden' : undefined}>
+        {title}
+      </h4>
       {children}
     </section>
   );

@@ -10,7 +10,8 @@ import { describeResult } from '../../../../core/format/describeCall.ts';
 import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
-import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
+import { InspectorView } from '../parts/InspectorView.tsx';
+import { Code, Field, Fields, InspectLink } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
 import { Why } from '../why/Why.tsx';
 import { RequestFormSections } from './RequestFormSections.tsx';
@@ -49,8 +50,8 @@ export function RequestView({ call }: { readonly call: number }) {
   const text = action === undefined ? '' : callLabel(action);
   const title = text === '' ? messages.untitled : <Code>{truncate(text, MAX_TITLE_LENGTH)}</Code>;
   return (
-    <>
-      <ViewHeader title={title}>
+    <InspectorView title={title}>
+      <p>
         {report === undefined ? (
           result ? (
             messages.notYet
@@ -69,7 +70,7 @@ export function RequestView({ call }: { readonly call: number }) {
             <span data-result>{sentence}</span>
           </>
         )}
-      </ViewHeader>
+      </p>
       {report !== undefined && report.state !== 'ok' && report.state !== 'streaming' && <Why subject={{ type: 'call', call }} />}
       {report?.txn !== undefined && <TxnSection txn={report.txn} />}
       {report !== undefined && (
@@ -86,6 +87,6 @@ export function RequestView({ call }: { readonly call: number }) {
         </TimeSection>
       )}
       {action !== undefined && report !== undefined && <RequestFormSections action={action} urls={report.endpoints.join()} />}
-    </>
+    </InspectorView>
   );
 }

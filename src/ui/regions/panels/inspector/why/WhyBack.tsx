@@ -1,6 +1,6 @@
 /** The Back button: restores the playhead and selection from before the last link to a cause was followed. */
 import { type ReactNode, useRef, useSyncExternalStore } from 'react';
-import { Button } from '../../../../components/Button.tsx';
+import { IconButton } from '../../../../components/Button.tsx';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun } from '../../../../core/hooks.ts';
@@ -23,9 +23,13 @@ export function WhyBack(): ReactNode {
   useShortcut('backFromCause', back, place !== undefined);
   if (place === undefined) return null;
   return (
-    <Button ref={button} title={labels.backTo(formatClock(place.time))} aria-keyshortcuts="Backspace" onClick={back}>
-      <span aria-hidden="true">←</span>
-      {labels.back}
-    </Button>
+    <IconButton
+      icon="previous"
+      label={labels.back}
+      ref={button}
+      title={labels.backTo(formatClock(place.time))}
+      aria-keyshortcuts="Backspace"
+      onClick={back}
+    />
   );
 }
