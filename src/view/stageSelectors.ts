@@ -15,6 +15,7 @@ import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { tablesOn, textsOn } from './frame/tablesAt.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
+import { isDoomedOn } from './selectors/entryFate.ts';
 import { fillAt, isCompacted, leaderMarkOf, newestIndex } from './selectors/logGrid.ts';
 import { highestAppliedIndex } from './selectors/storeLag.ts';
 
@@ -200,12 +201,12 @@ export function isOutdated(frame: Frame, member: MemberFrame, key: string): bool
   return valueAtIndex(frame, frame, highestAppliedIndex(frame), key).index > appliedValue(frame, member, key).index;
 }
 
-/** The value of the latest put of a key in the part of a member's log that it does not know to be committed. */
+/** The value of the latest put of a key in a member's log that it does not know to be committed, and that is not doomed. */
 export function uncommittedPut(frame: Frame, member: MemberFrame, key: string): string | undefined {
   const end = logEnd(member.log);
   for (let index = end; index > Math.max(member.commitIndex, member.appliedIndex, end - LOOK_BACK); index--) {
     const text = entryTextOn(textsOn(frame, member), logTerm(member.log, index), index, member.ordinal);
-    if (text?.kind === 'put' && text.key === key) return text.value;
+    if (text?.kind === 'put' && text.key === key && !isDoomedOn(frame, member, index)) return text.value;
   }
   return undefined;
 }

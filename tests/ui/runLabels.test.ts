@@ -92,7 +92,8 @@ it('shows a client on each side of a partition, and tells an old and an uncommit
   const frame = frameAt(9);
   expect(clientsAt(frame)).toEqual([['2 open'], ['3 ok'], []]);
   expect(frame.members.filter((member) => isOutdated(frame, member, 'name')).map(({ ordinal }) => ordinal)).toEqual([cutOff]);
-  expect(frame.members.flatMap((member) => uncommittedPut(frame, member, 'name') ?? [])).toEqual(['lost']);
+  const pendingIn = (each: Frame) => each.members.flatMap((member) => uncommittedPut(each, member, 'name') ?? []);
+  expect([frameAt(4.5), frame].map(pendingIn)).toEqual([['lost'], []]);
   expect(clientsAt(frameAt(13))).toEqual([['2 timeout'], [], ['4 ok']]);
   expect(clientsAt(frameAt(43))).toEqual([['2 timeout'], [], ['4 ok']]);
 });

@@ -55,8 +55,8 @@ describe.each([
     expect(labelsOf(frame)).toEqual(['newer', 'newer', undefined]);
     const puts = (at: Frame) =>
       rowsOf(at).map(({ cells }) =>
-        cells.flatMap(({ kind, value, revision, replacedBy }) =>
-          kind === 'put' ? `${value} ${replacedBy ? 'struck' : revision}` : [],
+        cells.flatMap(({ kind, value, revision, isDoomed }) =>
+          kind === 'put' ? `${value} ${isDoomed ? 'struck' : revision}` : [],
         ),
       );
     expect(puts(frame)).toEqual([

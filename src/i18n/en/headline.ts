@@ -4,11 +4,12 @@
  */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { ClusterActivity, LeaderStatus } from '../../view/explainHeadline.ts';
+import type { ClusterActivity, LeaderStatus, Writes } from '../../view/explainHeadline.ts';
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
 import { list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
+import { namedWrites } from './namedWrites.ts';
 import { FAILED_STARTS } from './recovery.ts';
 import { describeChanges } from './results.ts';
 
@@ -45,6 +46,11 @@ function counted(count: number): string {
 /** A put is named by its key and value, and any other write by its command, in quotes. */
 function nameWrite(write: string): string {
   return write.startsWith('“') ? write : `write ${write}`;
+}
+
+function severalWrites(writes: Writes, fate: string, isRow: boolean): string {
+  const { named, count, more } = namedWrites(writes, isRow);
+  return `${counted(count)} ${fate}: ${list(more > 0 ? [...named, `${more} more`] : named)}.`;
 }
 
 function leaderStatus(status: LeaderStatus): string {
@@ -175,6 +181,8 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'storedOn':
       return `${whose} ${nameWrite(news.write)} was stored on ${news.count} of ${news.count + members.length}, without ${list(members)}.`;
     case 'writeLost':
+      if (news.later)
+        return severalWrites(news, news.isHeld ? 'writes can never be committed' : 'uncommitted writes were lost', isPast);
       return news.isHeld
         ? `${whose} ${nameWrite(news.write)} can never be committed.`
         : `${whose} uncommitted ${nameWrite(news.write)} was lost.`;
@@ -217,6 +225,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
     case 'replaces':
       return `The leader overwrote entries of ${list(members)}.`;
     case 'writeDiscarded':
+      if (news.later) return severalWrites(news, `uncommitted writes were discarded on ${list(members)}`, isPast);
       return `${whose} uncommitted ${nameWrite(news.write)} was discarded on ${list(members)}.`;
     case 'conflicts':
       return `Entries of ${list(members)} conflict with the leader’s.`;

@@ -142,7 +142,7 @@ export const legend = {
       'matchIndex',
       'The leader knows that the log above matches its own up to here. Once logs differ, a button above the log shows both markers.',
     ),
-    conflict: row('Conflict', 'Struck out: another entry is committed at this index, so this one can never commit.'),
+    conflict: row('Conflict', 'Struck out: this entry or an earlier one conflicts with a committed entry, so it can never commit.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),
   },

@@ -78,6 +78,7 @@ export const log = {
   madeRevision: (revision: number) => `revision ${revision}`,
   changedNothing: 'no key changed',
   example: 'example data written by the page',
+  doomed: 'can never be committed: a later term has committed entries without it',
   replacedBy: (term: number) => `conflicts with the committed entry of term ${term}`,
   absent: (name: string, index: number) => `${name} has no entry ${index} yet`,
   compacted: (name: string, index: number, to: number) =>

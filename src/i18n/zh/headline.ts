@@ -1,9 +1,10 @@
 /** The sentences of the headline's large line and of the list of changes, in Chinese. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { LeaderStatus } from '../../view/explainHeadline.ts';
+import type { LeaderStatus, Writes } from '../../view/explainHeadline.ts';
 import type { ClientName } from '../en/clientName.ts';
 import type { ActivityStyle, headline as english, HeadlineActivity } from '../en/headline.ts';
+import { namedWrites } from '../en/namedWrites.ts';
 import { spaced } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
@@ -59,6 +60,11 @@ const CAMPAIGN_FAILURES = {
   hearsLeader: '当时其他节点还没有放弃原来的 Leader',
   noQuorum: '当时它连不上多数派',
 };
+
+function severalWrites(writes: Writes, fate: string, isRow: boolean): string {
+  const { named, count, more } = namedWrites(writes, isRow);
+  return `${count} 条${fate}：${list(named)}${more > 0 ? ' 等' : ''}。`;
+}
 
 function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple, isPast = false }: ActivityStyle): string {
   const who = owner === undefined ? '' : client(owner);
@@ -121,6 +127,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'storedOn':
       return spaced`${who}写入的 ${news.write} 当时存到了 ${news.count}/${news.count + news.members.length} 个节点，不含 ${list(news.members)}。`;
     case 'writeLost':
+      if (news.later) return severalWrites(news, news.isHeld ? '写入再也无法提交' : '未提交的写入丢失了', isPast);
       return news.isHeld ? `${whose}写入 ${news.write} 再也无法提交。` : spaced`${who}未提交的写入 ${news.write} 丢失了。`;
     case 'tookEffect':
       return `${whose}写入 ${news.write} 最终还是提交了。`;
@@ -161,6 +168,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'replaces':
       return `${list(news.members)} 的部分条目被 Leader 覆盖。`;
     case 'writeDiscarded':
+      if (news.later) return severalWrites(news, `未提交的写入在 ${list(news.members)} 上被丢弃`, isPast);
       return spaced`${who}未提交的写入 ${news.write} 在 ${list(news.members)} 上被丢弃。`;
     case 'conflicts':
       return `${list(news.members)} 的日志与 Leader 冲突。`;

@@ -113,7 +113,7 @@ export const legend: typeof english = {
     down: ['未运行', '灰色：条目还在磁盘上，但节点未运行，因此没有 commit index。'],
     nextIndex: ['nextIndex', 'Leader 下一条要发给该节点的日志。虚线表示被拒绝后的回跳。'],
     matchIndex: ['matchIndex', 'Leader 已确认该节点的日志到这里都与自己一致。两种标记可用日志上方的按钮打开。'],
-    conflict: ['冲突', '被划掉：同一索引上已提交了另一个条目，这个条目不可能再提交。'],
+    conflict: ['冲突', '被划掉：这个条目或它之前的条目与已提交的条目冲突，因此不可能再提交。'],
     compacted: ['已压缩', '斜线底纹：条目已丢弃，其结果保存在快照中。'],
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],
   },

@@ -74,6 +74,7 @@ export const log: typeof english = {
   madeRevision: (revision) => `revision ${revision}`,
   changedNothing: '未修改任何 key',
   example: '页面自动写入的示例数据',
+  doomed: '不可能再提交：之后的任期已提交了别的条目',
   replacedBy: (term) => `与任期 ${term} 已提交的条目冲突`,
   absent: (name, index) => `${name} 还没有条目 ${index}`,
   compacted: (name, index, to) => `${name} 的日志已压缩到索引 ${to}，条目 ${index} 已包含在快照中`,

@@ -1,6 +1,6 @@
 /** Appends to the list of changes. Since the latest action, a change takes the place of one that it repeats, extends or settles. */
 import { deepEqual } from '../../base/index.ts';
-import type { ActionChange, Change, ChangeData } from '../frame/changeTypes.ts';
+import type { ActionChange, Change, ChangeData, Writes } from '../frame/changeTypes.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RaftTiming } from '../frame/frame.ts';
 
@@ -90,7 +90,7 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
     case 'starting':
       return (later.type === 'follows' || later.type === 'exited') && earlier.members.some((name) => later.members.includes(name));
     case 'writeDiscarded':
-      return later.type === 'writeLost' && later.call === earlier.call;
+      return later.type === 'writeLost' && callsOf(earlier).every((call) => callsOf(later).includes(call));
     case 'result':
     case 'watching':
       return later.type === earlier.type && later.call === earlier.call;
@@ -99,6 +99,10 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
     default:
       return false;
   }
+}
+
+function callsOf({ call, later = [] }: Writes): readonly number[] {
+  return [call, ...later.map((each) => each.call)];
 }
 
 function mergeActions(earlier: Change & ActionChange, { action: other, sources, network }: ActionChange): Change | undefined {

@@ -4,7 +4,7 @@ import { AppendRow, isWorkloadCall, type Row } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
 import type { OpenWrite } from '../fold/changeState.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
-import type { ChangeData } from '../frame/changeTypes.ts';
+import type { ChangeData, NamedWrite, WriteEntry, Writes } from '../frame/changeTypes.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import { writeLabel } from '../frame/keyChanges.ts';
@@ -49,19 +49,24 @@ export function endWriteCall({ changeState: state }: Fold, { id, state: outcome 
 /** Call before a truncate row is folded. */
 export function noteOverwrite(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
   const texts = textsOf(context, member.generation, row.time);
-  let change: ChangeData | undefined;
-  // With a switch or after a wipe, an overwritten entry may have been committed.
-  const isUncommitted = context.unsafe.length === 0 && fold.losses.length === 0;
+  // Without Raft's safety or after a wipe, an overwritten entry may have been committed.
+  const isUncommitted = guarantees({ frame: context }, 'safety') && fold.losses.length === 0;
   // A snapshot truncates the log too, but the committed entries live on in it.
   let first = row.index;
   while (isUncommitted && logTerm(member.log, first) === logTerm(fold.committed, first)) if (++first > logEnd(member.log)) return;
   const overwrite = { members: [`n${row.a}`], index: first, term: member.term };
-  for (let index = first; isUncommitted && change === undefined && index <= logEnd(member.log); index++) {
+  const byCall = new Map<number, NamedWrite>();
+  for (let index = first; isUncommitted && index <= logEnd(member.log); index++) {
     const entry = entryText(texts, logTerm(member.log, index), index);
     const write = commandWriteLabel(entry);
-    if (entry !== undefined && write !== undefined) change = { type: 'writeDiscarded', ...overwrite, call: entry.call, write };
+    if (entry !== undefined && write !== undefined) byCall.set(entry.call, { call: entry.call, write });
   }
-  addChange(fold, change ?? { type: 'replaces', ...overwrite });
+  const writes = groupWrites([...byCall.values()]);
+  addChange(fold, writes ? { type: 'writeDiscarded', ...overwrite, ...writes } : { type: 'replaces', ...overwrite });
+}
+
+function groupWrites<Write extends NamedWrite>([first, ...later]: readonly Write[]): (Write & Writes) | undefined {
+  return first && later.length > 0 ? { ...first, later } : first;
 }
 
 /** The message that overwrites a member's entries may also raise its term, and the row for that comes later in the instant. */
@@ -74,13 +79,14 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
   const { fold, context } = instant;
   const state = fold.changeState;
   const changes: ChangeData[] = [];
+  const lost: WriteEntry[] = [];
   for (const open of state.writes.values()) {
     const { outcome, ...entry } = open;
     const fate = finalFateOf({ committed: fold.committed, unsafe: context.unsafe }, open.term, open.index);
     let change: ChangeData | 'open' | undefined = 'open';
     if (fate === 'lost') {
-      const isHeld = fold.members.some(({ health, log }) => health === 'up' && logTerm(log, open.index) === open.term);
-      change = state.hasCopies || outcome?.isOk ? undefined : { type: 'writeLost', ...entry, isHeld };
+      if (!state.hasCopies && !outcome?.isOk) lost.push(entry);
+      change = undefined;
     } else if (outcome !== undefined && open.index <= state.applied) {
       if (fate === undefined || !guarantees({ frame: context }, 'safety')) change = undefined;
       else change = outcome.isOk ? replicasOf(instant, open, outcome.at) : { type: 'tookEffect', ...entry };
@@ -88,7 +94,17 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
     if (change !== 'open') state.writes.delete(open.call);
     if (typeof change === 'object') changes.push(change);
   }
-  return changes;
+  return [...changes, ...lossesOf(fold, lost)];
+}
+
+/** Makes one change of the lost writes that no running member has, and one of the others. */
+function lossesOf({ members }: Fold, lost: readonly WriteEntry[]): readonly ChangeData[] {
+  const hasHolder = ({ term, index }: WriteEntry) =>
+    members.some(({ health, log }) => health === 'up' && logTerm(log, index) === term);
+  return [false, true].flatMap((isHeld) => {
+    const writes = groupWrites(lost.filter((entry) => hasHolder(entry) === isHeld));
+    return writes ? { type: 'writeLost', ...writes, isHeld } : [];
+  });
 }
 
 /** Lists the members that lack an acknowledged write, once they are late. */

@@ -75,6 +75,8 @@ export function isNews(frame: Frame, change: Change, exampleCalls: number): bool
 
 /** Returns the client whose request an activity is about, once two clients have acted. Until then, sentences do not name it. */
 export function ownerOf({ clusterFacts, callIndex }: Frame, activity: ClusterActivity): number | undefined {
+  // Several writes may be of several clients.
+  if ('later' in activity) return undefined;
   const { log, byCall } = callIndex;
   const call = 'call' in activity ? (log.open.get(activity.call) ?? byCall.get(activity.call)?.result) : undefined;
   const client = (activity.type === 'result' ? activity.result : call)?.client;

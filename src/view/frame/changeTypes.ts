@@ -157,10 +157,10 @@ export type StatedChange =
   /** An acknowledged write was in the logs of `count` members, and not in those of `members`. */
   | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)
-  /** The overwritten entries included writes of commands, of which `write` is the first. */
-  | ({ readonly type: 'writeDiscarded'; readonly call: number; readonly write: string } & Overwrite)
-  /** A later term committed entries without this write. With `isHeld`, a running member still had it. */
-  | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & WriteEntry)
+  /** The overwritten entries included writes of commands. */
+  | ({ readonly type: 'writeDiscarded' } & Writes & Overwrite)
+  /** A later term committed entries without these writes. With `isHeld`, running members still had them. */
+  | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & Writes & WriteEntry)
   /** The entry of a failed call was committed afterwards. */
   | ({ readonly type: 'tookEffect' } & WriteEntry)
   /** The member forced a new cluster, which lacks `lost` committed entries. */
@@ -210,10 +210,18 @@ export interface VoterShortage {
   readonly voters: number;
 }
 
-export interface WriteEntry {
+export interface NamedWrite {
   readonly call: number;
   /** The write is named as in `color = blue` or `del color`. */
   readonly write: string;
+}
+
+/** The first write, and the later ones that share its fate, if there are any. */
+export interface Writes extends NamedWrite {
+  readonly later?: readonly NamedWrite[];
+}
+
+export interface WriteEntry extends NamedWrite {
   readonly term: number;
   readonly index: number;
 }

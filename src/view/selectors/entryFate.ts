@@ -73,6 +73,11 @@ export function finalFateOf(
   return isSuperseded && guarantees({ frame }, 'safety') ? 'lost' : undefined;
 }
 
+/** Whether the entry that a member holds at `index` can never be committed. A replaced cluster has its own committed log. */
+export function isDoomedOn(frame: Frame, member: MemberFrame, index: number): boolean {
+  return member.former === undefined && finalFateOf(frame, logTerm(member.log, index), index) === 'lost';
+}
+
 /** A call's entry, and the member that was asked. */
 export type CallEntry = Pick<CallFrame, 'member' | 'term' | 'index'>;
 
@@ -86,10 +91,12 @@ export function callFateOf(frame: Frame, { member, term, index }: CallEntry): En
   return index <= endpoint.commitIndex && logTerm(endpoint.log, index) === term ? 'committed' : 'open';
 }
 
-/** Whether a call's entry can no longer be committed. */
+/** Whether a call's entry can no longer be committed: it is doomed, or no copy of it is left. */
 export function cannotBeCommitted(frame: Frame, call: CallEntry): boolean {
   if (call.index === 0 || !guarantees({ frame }, 'safety') || frame.members[call.member - 1]?.former !== undefined) return false;
-  return finalFateOf(frame, call.term, call.index) === 'lost' || callFateOf(frame, call) === 'lost';
+  if (finalFateOf(frame, call.term, call.index) === 'lost') return true;
+  const isHeld = frame.members.some(({ log }) => logTerm(log, call.index) === call.term);
+  return !isHeld && callFateOf(frame, call) === 'lost';
 }
 
 /**

@@ -14,7 +14,7 @@ import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
 import { tablesOn, textsOn } from '../frame/tablesAt.ts';
 import { catchUp } from './catchUp.ts';
-import { committedTerm } from './entryFate.ts';
+import { committedTerm, isDoomedOn } from './entryFate.ts';
 import { lockStatusOf } from './lockStatus.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
@@ -45,6 +45,8 @@ export interface LogCell {
   readonly lock?: LockEntry | undefined;
   /** Term of the committed entry that conflicts with this one; 0 = none. Raft §5.3. */
   readonly replacedBy: number;
+  /** The entry can never be committed, or it was committed and has been replaced after a wipe. */
+  readonly isDoomed: boolean;
   /** Every running member has applied the entry. */
   readonly isSettled: boolean;
   /** Whether a snapshot has replaced the entry; 'last' marks the snapshot's own index. Raft §7. */
@@ -214,6 +216,7 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
   const text = term === 0 ? undefined : entryTextOn(textsOn(frame, member), term, index, member.ordinal);
   // After lost entries, two different ones may have the same term and index.
   const isOther = termIfCommitted !== term || (member.lost !== undefined && text !== entryText(frame.texts, term, index));
+  const replacedBy = member.former === undefined && term !== 0 && isOther ? termIfCommitted : 0;
   return {
     index,
     term,
@@ -232,7 +235,8 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
           !isOther &&
           member.former === undefined,
       ),
-    replacedBy: member.former === undefined && term !== 0 && isOther ? termIfCommitted : 0,
+    replacedBy,
+    isDoomed: member.lost === undefined ? term !== 0 && isDoomedOn(frame, member, index) : replacedBy !== 0,
     isSettled: fill === 'applied' && index <= settled,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,

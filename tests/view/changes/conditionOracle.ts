@@ -127,8 +127,9 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
   };
 }
 
-/** A sentence about a request must name its client once two clients have acted, and may never name another. */
+/** A sentence about one request must name its client once two clients have acted, and may never name another. */
 export function isOwner(owner: number | undefined, activity: ClusterActivity, { past }: Instant): boolean {
+  if ('later' in activity) return owner === undefined;
   const call = activity.type === 'result' ? activity.result.call : 'call' in activity ? activity.call : 0;
   return owner === past.calls.get(call)?.client || (owner === undefined && past.actors.size < 2);
 }

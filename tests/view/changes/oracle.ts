@@ -205,20 +205,29 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
     };
   },
   replaces: checkOverwrite,
-  writeDiscarded: (change, instant) => ({
-    ...checkOverwrite(change, instant),
-    call: everyNew(change, instant, (now, old) =>
-      (instant.past.entries.get(change.call) ?? []).some(
-        ({ index, term }) => old && (old.isPaused || termAt(old, index) === term) && keptTerm(now, index, instant) !== term,
-      ),
-    ),
-    write: namesWrite(change.write, change.call, instant),
-  }),
-  writeLost: (change, instant) => ({
-    ...checkWriteEntry(change, instant),
-    call: () => !instant.past.isSafe || !tookEffect(instant, change.call),
-    isHeld: change.isHeld === instant.after.members.some((member) => termAt(member, change.index) === change.term),
-  }),
+  writeDiscarded(change, instant) {
+    const isDiscarded = (call: number) =>
+      everyNew(change, instant, (now, old) =>
+        (instant.past.entries.get(call) ?? []).some(
+          ({ index, term }) => old && (old.isPaused || termAt(old, index) === term) && keptTerm(now, index, instant) !== term,
+        ),
+      );
+    return {
+      ...checkOverwrite(change, instant),
+      call: isDiscarded(change.call),
+      write: namesWrite(change.write, change.call, instant),
+      later: (change.later ?? []).every(({ call, write }) => isDiscarded(call) && namesWrite(write, call, instant)),
+    };
+  },
+  writeLost(change, instant) {
+    const isLost = (call: number) => !instant.past.isSafe || !tookEffect(instant, call);
+    return {
+      ...checkWriteEntry(change, instant),
+      call: () => isLost(change.call),
+      later: () => (change.later ?? []).every(({ call, write }) => isLost(call) && namesWrite(write, call, instant)),
+      isHeld: change.isHeld === instant.after.members.some((member) => termAt(member, change.index) === change.term),
+    };
+  },
   tookEffect: (change, instant) => ({
     ...checkWriteEntry(change, instant),
     call:

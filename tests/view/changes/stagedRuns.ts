@@ -54,6 +54,7 @@ const EPISODES: Record<string, (leader: number, follower: number, other: number)
     { type: 'restart', member: leader },
   ],
   lostWrite: (leader) => [isolate(leader), [1, 'put k0 d', leader], [2, 'get k0', leader], 3, HEAL, 2],
+  lostTail: (leader) => [isolate(leader), [4, 'put k1 h', leader], [5, 'del k2', leader], 3, HEAL, 2],
   stalledDisks: (leader, ...others) => [
     ...disks(others, 'stall'),
     [2, 'put k0 e', leader],

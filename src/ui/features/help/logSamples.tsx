@@ -13,6 +13,7 @@ const ENTRY: CellLook = {
   value: '',
   call: 0,
   replacedBy: 0,
+  isDoomed: false,
   isSettled: false,
   compacted: 'no',
 };
@@ -49,7 +50,7 @@ export const LOG_MARK_SAMPLES = {
   ),
   nextIndex: <ProgressIcon marker="next" />,
   matchIndex: <ProgressIcon marker="match" />,
-  conflict: <BothSizesSample replacedBy={2} />,
+  conflict: <BothSizesSample replacedBy={2} isDoomed />,
   compacted: <EntrySample {...NO_ENTRY} compacted="yes" />,
   snapshot: <EntrySample {...NO_ENTRY} compacted="last" />,
 };

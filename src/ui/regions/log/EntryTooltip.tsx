@@ -7,7 +7,7 @@ import { usePopups } from '../../components/popups/usePopups.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './EntryTooltip.module.css';
-import { describeEntry, describeFill } from './LogCell.tsx';
+import { describeConflict, describeEntry, describeFill } from './LogCell.tsx';
 
 /** A cell and its position in the window. */
 export interface TooltipAnchor {
@@ -36,6 +36,7 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
   const popups = usePopups();
   const [dismissed, setDismissed] = useState<TooltipBox | undefined>(undefined);
   if (popups === undefined || dismissed === box) return undefined;
+  const conflict = describeConflict(messages, cell);
   return (
     <popups.Tooltip anchor={box.cell} area={box.area} side="top" variant="label" isRedundant onEscape={() => setDismissed(box)}>
       {cell.fill === undefined ? (
@@ -50,7 +51,7 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
             {describeFill(messages, name, cell)}
           </span>
           {cell.call > 0 && cell.call <= exampleCalls && <span>{messages.log.example}</span>}
-          {cell.replacedBy !== 0 && <span>{messages.log.replacedBy(cell.replacedBy)}</span>}
+          {conflict && <span>{conflict}</span>}
         </>
       )}
     </popups.Tooltip>

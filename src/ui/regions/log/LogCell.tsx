@@ -133,11 +133,24 @@ export function EntryBadge({
   readonly fill: NonNullable<Cell['fill']>;
 }) {
   return (
-    <CellSample cell={{ term, kind, key: entryKey, value: '', call: 0, fill, replacedBy: 0, isSettled: false, compacted: 'no' }} />
+    <CellSample
+      cell={{
+        term,
+        kind,
+        key: entryKey,
+        value: '',
+        call: 0,
+        fill,
+        replacedBy: 0,
+        isDoomed: false,
+        isSettled: false,
+        compacted: 'no',
+      }}
+    />
   );
 }
 
-function lookAttributes({ term, fill, kind, compacted, replacedBy, isSettled }: CellLook, chars: number) {
+function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: CellLook, chars: number) {
   return {
     'data-detail': chars === 0 ? 'term' : 'text',
     'data-term': term === 0 ? undefined : term,
@@ -145,7 +158,7 @@ function lookAttributes({ term, fill, kind, compacted, replacedBy, isSettled }: 
     'data-kind': term === 0 ? undefined : kind,
     'data-hue': term === 0 ? undefined : termHue(term),
     'data-compacted': compacted === 'no' ? undefined : compacted,
-    'data-replaced': replacedBy === 0 ? undefined : replacedBy,
+    'data-doomed': isDoomed || undefined,
     'data-settled': isSettled || undefined,
   };
 }
@@ -157,7 +170,7 @@ function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly s
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
   const hasNoText = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
-  const term = cell.replacedBy === 0 ? cell.term : <span className={styles.struckTerm}>{cell.term}</span>;
+  const term = cell.isDoomed ? <span className={styles.struckTerm}>{cell.term}</span> : cell.term;
   const content =
     hasNoText || chars === 0 ? (
       drawn.terms && term
@@ -235,7 +248,13 @@ export function describeCell(messages: Messages, name: string, cell: Cell, drawn
       (cell.kind === 'noop' && !drawn.terms ? messages.log.short.noop : describeEntry(messages, cell)),
     drawn.terms ? messages.log.position(cell.term, cell.index) : messages.log.index(cell.index),
     drawn.commit && (drawn.storeDetails ? describeFill(messages, name, cell) : messages.log.fill[cell.fill](name)),
-  ].filter(Boolean);
-  if (drawn.terms && cell.replacedBy !== 0) parts.push(messages.log.replacedBy(cell.replacedBy));
-  return parts.join(' · ');
+    drawn.terms && describeConflict(messages, cell),
+  ];
+  return parts.filter(Boolean).join(' · ');
+}
+
+/** Says how the entry disagrees with the committed log, if it does. */
+export function describeConflict({ log }: Messages, { replacedBy, isDoomed }: Cell): string | undefined {
+  if (replacedBy !== 0) return log.replacedBy(replacedBy);
+  return isDoomed ? log.doomed : undefined;
 }

@@ -11,7 +11,7 @@ export function drawnGrid(grid: LogGrid, drawn: Drawn, showsOutcomes: boolean): 
       ...cell,
       fill: drawnFill(cell.fill, drawn),
       ...(!showsOutcomes && cell.lock && cell.lock.step !== 'released' && { lock: { ...cell.lock, step: 'asked' } }),
-      ...(!(drawn.commit && drawn.notes) && { isSettled: false, replacedBy: 0 }),
+      ...(!(drawn.commit && drawn.notes) && { isSettled: false, replacedBy: 0, isDoomed: false }),
     })),
   });
   return { ...grid, groups: grid.groups.map((group) => ({ ...group, rows: group.rows.map(drawnRow) })) };

@@ -121,6 +121,22 @@ test.each<Sentence>([
     'The uncommitted write x = 1 was discarded on n3.',
     { type: 'writeDiscarded', members: ['n3'], index: 2, term: 2, call: 10, write: 'x = 1' },
   ],
+  [
+    'Two uncommitted writes were discarded on n3: x = 1 and y = 2.',
+    { type: 'writeDiscarded', members: ['n3'], index: 2, term: 2, call: 10, write: 'x = 1', later: [{ call: 11, write: 'y = 2' }] },
+  ],
+  [
+    'Three writes can never be committed: x = 1 and 2 more.',
+    {
+      type: 'writeLost',
+      call: 10,
+      write: 'x = 1',
+      term: 1,
+      index: 2,
+      isHeld: true,
+      later: [11, 12].map((call) => ({ call, write: 'y = 2' })),
+    },
+  ],
   ['The uncommitted write x = 1 was lost.', { type: 'writeLost', call: 10, write: 'x = 1', term: 1, index: 2, isHeld: false }],
   ['n1 forced a new cluster, which kept every committed entry.', { type: 'newCluster', member: 'n1', lost: 0 }],
   ['n5 is down.', { type: 'stopped', members: ['n5'] }],

@@ -39,9 +39,9 @@ it('labels each cell with its member, its entry and the state of that entry', { 
   const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
   expect(cell(1, highestCommitIndex).textContent).toBe('term2conflictcolor=red');
-  expect({ ...cell(1, highestCommitIndex).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', replaced: '3' });
+  expect({ ...cell(1, highestCommitIndex).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', doomed: 'true' });
   expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
-  expect(cell(4, highestCommitIndex).dataset.replaced).toBeUndefined();
+  expect(cell(4, highestCommitIndex).dataset.doomed).toBeUndefined();
   expect(cell(1, highestCommitIndex).getAttribute('aria-label')).toBe(
     `put color red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
   );
