@@ -1,10 +1,12 @@
 /** Formats the facts of `view/why` as questions and sentences. */
-import type { Citation, OptionEffect, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
+import type { Citation, EventRow, OptionEffect, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { why } from './en/why.ts';
 import type { Sentences, Wording } from './en/whyWording.ts';
 import { formatAction } from './formatAction.ts';
 import { formatRemedies } from './formatDiagnosis.ts';
+import { type EvidenceTable, formatEvidenceTable, type TableEvidence } from './formatEvidence.ts';
+import { formatNetworkEffect } from './formatNetwork.ts';
 import { type CitationText, explainUse, formatCitation } from './formatRule.ts';
 
 export interface WhyTexts {
@@ -17,6 +19,10 @@ export interface WhyTexts {
   summary(reason: Reason): string;
   /** One or two sentences. */
   explanation(statement: WhyStatement): string;
+  /** The two sentences of one statement, or the first sentence of each of two. */
+  answer(summary: readonly WhyStatement[]): string;
+  event(row: EventRow): string;
+  table(evidence: TableEvidence): EvidenceTable;
   rule(citation: Citation): CitationText;
   /** A paragraph for each option that has an effect: its rule, and what Figure 2 has instead. */
   optionEffects(effects: readonly OptionEffect[]): string[];
@@ -43,16 +49,27 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
     const toSentences = texts.reasons[reason.type] as (reason: Reason, wording: Wording) => Sentences;
     return toSentences(reason, wording);
   };
+  function dated(sentences: readonly (string | undefined)[], asOf: number | undefined): string {
+    const text = sentences.filter(Boolean).join(texts.sentenceSeparator);
+    return asOf === undefined ? text : texts.asOf(clock(asOf), text);
+  }
   return {
     labels: texts.labels,
     name,
     question: (question) => texts.question(question, wording),
     whyNot: (winner, term) => texts.whyNot(name(winner), term),
     summary: (reason) => sentencesOf(reason)[0],
-    explanation({ reason, asOf }) {
-      const text = sentencesOf(reason).filter(Boolean).join(texts.sentenceSeparator);
-      return asOf === undefined ? text : texts.asOf(clock(asOf), text);
+    explanation: ({ reason, asOf }) => dated(sentencesOf(reason), asOf),
+    answer(summary) {
+      const sentences = summary.flatMap(({ reason }) => sentencesOf(reason).slice(0, summary.length === 1 ? 2 : 1));
+      return dated(sentences, summary[0]?.asOf);
     },
+    event({ reason, network }) {
+      if (reason.type !== 'action') return sentencesOf(reason)[0];
+      if (reason.action.is === 'call') return reason.action.text;
+      return network ? formatNetworkEffect(messages, network, true) : wording.action(reason.action);
+    },
+    table: (evidence) => formatEvidenceTable(messages, evidence, name),
     rule: (citation) => formatCitation(messages, citation),
     optionEffects(effects) {
       const rules = messages.rules;

@@ -192,8 +192,9 @@ export {
 export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolation, violationTimes } from './violations.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
-export { headlineQuestions } from './why/headlineQuestions.ts';
+export type { Absence, BallotRow, EventRow, Evidence, ReplicaRow } from './why/evidence.ts';
+export { clusterQuestions, headlineQuestion } from './why/headlineQuestion.ts';
 export { clusterOptionEffects } from './why/optionEffects.ts';
-export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
+export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason, SummaryReason } from './why/reasons.ts';
 export type { OptionEffect, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
 export { type FoldedHistory, whySourceOf } from './whySource.ts';

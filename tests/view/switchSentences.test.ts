@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { createInlineRun, MILLISECOND, SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
-import { answerWhy, explain, finalFateOf, headlineQuestions } from '../../src/view/index.ts';
+import { answerWhy, clusterQuestions, explain, finalFateOf, headlineQuestion } from '../../src/view/index.ts';
 import { observe } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -23,9 +23,10 @@ async function textOf(name: UnsafeSwitch): Promise<string> {
     for (const [, sentence] of pageSentences(frame, ['statement', 'needed', 'repair'])) sentences.add(sentence);
     if (sentences.size === known) continue;
     const calls = frame.calls.map(({ id }) => ({ type: 'call', call: id }) as const);
-    for (const subject of [...headlineQuestions(frame, explain(frame), journal), ...calls])
-      for (const statement of answerWhy(sourceOf({ run }), at, subject, false)?.statements ?? [])
-        sentences.add(TEXTS.en.explanation(statement));
+    for (const subject of [headlineQuestion(frame, explain(frame), journal) ?? [], clusterQuestions(frame), calls].flat()) {
+      const { summary = [], statements = [] } = answerWhy(sourceOf({ run }), at, subject, false) ?? {};
+      for (const statement of [...summary, ...statements]) sentences.add(TEXTS.en.explanation(statement));
+    }
   }
   return [...sentences].join('\n');
 }

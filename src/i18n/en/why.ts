@@ -3,19 +3,23 @@ import { unreachable } from '../../base/index.ts';
 import type { Reason, ReasonOf, WhyQuestion } from '../../view/index.ts';
 import { messageName, whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
+import { evidenceTexts, whySummaries } from './whySummaries.ts';
 import { type SentenceTable, voteNoun, type Wording } from './whyWording.ts';
 
-const reasons: SentenceTable<Reason> = { ...whyEvents, ...whyStates };
+const reasons: SentenceTable<Reason> = { ...whyEvents, ...whyStates, ...whySummaries };
 
 export const why = {
   labels: {
     chain: 'Causes, earliest first',
-    showChain: 'Show all causes',
-    hideChain: 'Show fewer causes',
+    allCauses: 'All causes',
+    events: 'What led to this',
+    goTo: 'Go to this moment',
+    askedAt: (time: string) => `as of ${time}`,
+    items: { entry: 'The entry', call: 'The request', member: 'The member' },
     follow: 'Go to this cause',
     back: 'Back',
     backTo: (time: string) => `Back to ${time} (Backspace)`,
-    unlikePaper: 'What differs from the Raft paper here?',
+    unlikePaper: 'What differs from the paper',
     compare: 'Compare without PreVote and CheckQuorum',
   },
   option: (name: string, rule: string) => `${name} is on. ${rule}`,
@@ -35,6 +39,7 @@ export const why = {
     `On ${sender}’s ${messageName(type)}, ${text.replace(/^A /, 'a ')}`,
   whyNot: (winner: string, term: number) => `Why did ${winner} win term ${term} and not`,
   question,
+  evidence: evidenceTexts,
   reasons,
 };
 
@@ -48,25 +53,35 @@ const MEMBER_STATES = {
   down: 'down',
 };
 
-const ENTRY_QUESTIONS = {
-  committed: 'Why is this entry committed?',
-  uncommitted: 'Why is this entry not committed?',
-  overwritten: 'Why was this entry overwritten?',
-};
+const entryQuestions = (entry: string) => ({
+  committed: `Why is ${entry} committed?`,
+  uncommitted: `Why is ${entry} not committed?`,
+  superseded: `Why can ${entry} never be committed?`,
+  overwritten: `Why was ${entry} discarded?`,
+});
 
-const CALL_QUESTIONS = {
-  waiting: 'Why is this request waiting?',
-  open: 'Why is this request still open?',
-  ok: 'Why did this request succeed?',
-  error: 'Why did this request fail?',
-  timeout: 'Why did this request time out?',
-  canceled: 'Why did this request end?',
-};
+const callQuestions = (request: string) => ({
+  waiting: `Why is ${request} waiting?`,
+  open: `Why is ${request} still open?`,
+  ok: `Why did ${request} succeed?`,
+  read: `Why did ${request} get this result?`,
+  error: `Why did ${request} fail?`,
+  timeout: `Why did ${request} time out?`,
+  canceled: `Why did ${request} end?`,
+});
 
 function question(query: WhyQuestion, { name }: Wording): string {
   switch (query.type) {
     case 'role':
       return `Why is ${name(query.member)} ${MEMBER_STATES[query.role]}?`;
+    case 'roleChange':
+      if (query.change === 'follows') return `Why does ${name(query.member)} follow ${name(query.leader)}?`;
+      return `Why did ${name(query.member)} ${query.change === 'steppedDown' ? 'step down' : 'ask to be elected'}?`;
+    case 'campaign':
+      if (query.outcome === 'split') return `Why are the votes of term ${query.term} split?`;
+      return query.outcome === 'won'
+        ? `Why did ${name(query.member)} win term ${query.term}?`
+        : `Why was ${name(query.member)} not elected?`;
     case 'term':
       return `Why is ${name(query.member)} in term ${query.term}?`;
     case 'election':
@@ -75,11 +90,13 @@ function question(query: WhyQuestion, { name }: Wording): string {
       if (query.outcome === 'outdated') return `Why can ${name(query.member)} not commit in its term?`;
       return query.outcome === 'reached'
         ? `Which voters does ${name(query.member)} reach?`
-        : `Why does ${name(query.member)} reach no quorum?`;
+        : `Why can ${name(query.member)} not commit?`;
     case 'noElection':
       return 'Why is no leader elected?';
+    case 'noMajority':
+      return 'Why is there no majority?';
     case 'firstTimer':
-      return `Why does ${name(query.member)} time out first?`;
+      return 'Why has no leader been elected yet?';
     case 'compare':
       return query.holds ? 'Why did the success branch run?' : 'Why did the compare fail?';
     case 'lag':
@@ -89,9 +106,9 @@ function question(query: WhyQuestion, { name }: Wording): string {
     case 'faults':
       return 'Which faults are in effect?';
     case 'entry':
-      return ENTRY_QUESTIONS[query.state];
+      return entryQuestions(query.write ?? `entry ${query.index}`)[query.state];
     case 'call':
-      return CALL_QUESTIONS[query.state];
+      return callQuestions(query.command ? `“${query.command}”` : 'this request')[query.state];
     case 'vote':
       return `Why was this ${voteNoun(query.isPreVote)} ${query.outcome === 'granted' ? '' : 'request '}${query.outcome}?`;
     case 'sent':

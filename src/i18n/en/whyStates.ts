@@ -65,8 +65,8 @@ export const whyStates: SentenceTable<StateReason> = {
   needsSnapshot: (need) => [snapshotNeed(need), 'The leader no longer has the entries that the member lacks.'],
   alarm: ({ alarm }) => [
     alarm === 'nospace'
-      ? 'The NOSPACE alarm was raised. A member raises it when a write would take its database past the quota.'
-      : 'The CORRUPT alarm was raised. It reports that a member’s store differs from the others.',
+      ? 'A member raises the NOSPACE alarm when a write would take its database past the quota.'
+      : 'The CORRUPT alarm reports that a member’s store differs from the others.',
     'An alarm goes through the Raft log, so it holds on every member until it is disarmed.',
   ],
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
@@ -114,10 +114,11 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)}, the leader of term ${leaderTerm}, does not have entry ${index} of term ${term}.`,
     'Entries flow only from the leader, which overwrites those that conflict with its log.',
   ],
-  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => {
-    if (!isFinal) return [`Entry ${index} of term ${term} conflicts with an entry that is committed at that index.`];
+  superseded: ({ index, term, byIndex, byTerm, isOfCall, isFinal }) => {
+    const place = byIndex === index ? 'that index' : `index ${byIndex}`;
+    if (!isFinal) return [`Entry ${index} of term ${term} conflicts with an entry that is committed at ${place}.`];
     const other = byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`;
-    const loss = `${index} of term ${term} will never be committed, because ${other} is committed at that index.`;
+    const loss = `${index} of term ${term} will never be committed, because ${other} is committed at ${place}.`;
     return [isOfCall ? `The write is lost: its entry ${loss} etcd does not tell the client this.` : `Entry ${loss}`];
   },
   noLeaderForEntry: ({ index, term }) => [

@@ -5,17 +5,21 @@ import type { why as english } from '../en/why.ts';
 import type { Wording } from '../en/whyWording.ts';
 import { messageName, whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
+import { evidenceTexts, whySummaries } from './whySummaries.ts';
 import { ROLE_NAMES } from './whyWording.ts';
 
 export const why: typeof english = {
   labels: {
     chain: '因果链，按时间顺序',
-    showChain: '展开完整因果链',
-    hideChain: '收起因果链',
+    allCauses: '全部原因',
+    events: '经过',
+    goTo: '跳到这一时刻',
+    askedAt: (time) => `截至 ${time}`,
+    items: { entry: '查看条目', call: '查看请求', member: '查看节点' },
     follow: '跳到这个事件',
     back: '返回',
     backTo: (time) => `返回 ${time}（Backspace）`,
-    unlikePaper: '这里与 Raft 论文有什么不同？',
+    unlikePaper: '与论文的不同',
     compare: '关闭 PreVote 和 CheckQuorum 作对比',
   },
   option: (name, rule) => `${name} 已开启：${rule}`,
@@ -31,25 +35,28 @@ export const why: typeof english = {
   onMessage: (sender, type, text) => `收到 ${sender} 的${messageName(type)}后，${text}`,
   whyNot: (winner, term) => `任期 ${term} 为什么是 ${winner} 当选，而不是`,
   question,
-  reasons: { ...whyEvents, ...whyStates },
+  evidence: evidenceTexts,
+  reasons: { ...whyEvents, ...whyStates, ...whySummaries },
 };
 
 const ENTRY_QUESTIONS = {
-  committed: '这个条目为什么能提交？',
-  uncommitted: '这个条目为什么没有提交？',
-  overwritten: '这个条目为什么被覆盖？',
+  committed: '为什么能提交？',
+  uncommitted: '为什么没有提交？',
+  overwritten: '为什么被丢弃？',
+  superseded: '为什么再也无法提交？',
 };
 
 const CALL_QUESTIONS = {
-  waiting: '这个请求在等什么？',
-  open: '这个请求为什么还没结束？',
-  ok: '这个请求为什么成功？',
-  error: '这个请求为什么失败？',
-  timeout: '这个请求为什么超时？',
-  canceled: '这个请求为什么结束？',
+  waiting: '在等什么？',
+  open: '为什么还没结束？',
+  read: '为什么得到这个结果？',
+  ok: '为什么成功？',
+  error: '为什么失败？',
+  timeout: '为什么超时？',
+  canceled: '为什么结束？',
 };
 
-const QUORUM_QUESTIONS = { reached: '能连通哪些投票节点', missing: '为什么与多数派失联', outdated: '为什么无法在本任期提交' };
+const QUORUM_QUESTIONS = { reached: '能连通哪些投票节点', missing: '为什么无法提交', outdated: '为什么无法在本任期提交' };
 
 const VOTE_OUTCOMES = { granted: '得到同意', rejected: '被拒绝', ignored: '被忽略' };
 
@@ -60,6 +67,14 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       if (role === 'down' || role === 'paused') return `${name(member)} 为什么没有响应？`;
       return `${name(member)} 为什么是 ${role === 'learner' ? 'Learner' : ROLE_NAMES[role]}？`;
     }
+    case 'roleChange':
+      if (asked.change === 'follows') return `${name(asked.member)} 为什么跟随 ${name(asked.leader)}？`;
+      return `${name(asked.member)} 为什么${asked.change === 'steppedDown' ? '退位' : '发起选举'}？`;
+    case 'campaign':
+      if (asked.outcome === 'split') return `任期 ${asked.term} 的选票为什么被瓜分？`;
+      return asked.outcome === 'won'
+        ? `任期 ${asked.term} 为什么是 ${name(asked.member)} 当选？`
+        : `${name(asked.member)} 为什么没有当选？`;
     case 'term':
       return `${name(asked.member)} 的任期为什么是 ${asked.term}？`;
     case 'election':
@@ -68,8 +83,10 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `${name(asked.member)} ${QUORUM_QUESTIONS[asked.outcome]}？`;
     case 'noElection':
       return '为什么选不出 Leader？';
+    case 'noMajority':
+      return '为什么凑不成多数派？';
     case 'firstTimer':
-      return `为什么 ${name(asked.member)} 最先超时？`;
+      return '为什么还没选出 Leader？';
     case 'compare':
       return asked.holds ? '为什么走 success 分支？' : '比较条件为什么不成立？';
     case 'lag':
@@ -79,9 +96,9 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'faults':
       return '哪些故障正在生效？';
     case 'entry':
-      return ENTRY_QUESTIONS[asked.state];
+      return `${asked.write ?? `条目 ${asked.index}`} ${ENTRY_QUESTIONS[asked.state]}`;
     case 'call':
-      return CALL_QUESTIONS[asked.state];
+      return (asked.command ? `“${asked.command}”` : '这个请求') + CALL_QUESTIONS[asked.state];
     case 'vote':
       return `这个${asked.isPreVote ? '预' : ''}投票请求为什么${VOTE_OUTCOMES[asked.outcome]}？`;
     case 'sent':

@@ -105,10 +105,11 @@ export const whyStates: SentenceTable<StateReason> = {
     `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这个条目（索引 ${index}，任期 ${term}）。`,
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
-  superseded: ({ index, term, byTerm, isOfCall, isFinal }) => {
-    if (!isFinal) return [`任期 ${term} 的条目 ${index} 与该索引上已提交的条目冲突。`];
+  superseded: ({ index, term, byIndex, byTerm, isOfCall, isFinal }) => {
+    const place = byIndex === index ? '同一索引处' : `索引 ${byIndex} 处`;
+    if (!isFinal) return [`任期 ${term} 的条目 ${index} 与${place}已提交的条目冲突。`];
     const other = byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`;
-    const loss = `条目 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${other}日志。`;
+    const loss = `条目 ${index}（任期 ${term}）再也不会提交，因为${place}已提交了${other}日志。`;
     return [isOfCall ? `这次写入已丢失：它对应的${loss}etcd 不会把这一点告知客户端。` : loss];
   },
   noLeaderForEntry: ({ index, term }) => [

@@ -8,9 +8,11 @@ import type { WhyContext, WhySource } from './clusterState.ts';
 import { electionOf, explainElection, explainFirstTimer, explainNoElection, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
+import { type DatedReason, defaultEvidence, defaultSummary, withNetworkEffects } from './evidence.ts';
 import { decisionOptionEffects } from './optionEffects.ts';
+import { explainCampaign, explainRoleChange } from './roleChanges.ts';
 import { citationOf } from './rules.ts';
-import type { PartialAnswer, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
+import type { PartialAnswer, WhyAnswer, WhyQuestion, WhyStatement, WhySubject } from './subject.ts';
 
 /** Allows for a proposal that a deposed leader has forwarded. */
 const MAX_STEPS_TO_EXPIRY = 8;
@@ -26,13 +28,22 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   const finding = find(context, subject);
   if (finding === undefined) return undefined;
   const { question, reasons, cause, election, optionEffects = reasons.flatMap(decisionOptionEffects) } = finding;
+  const summary = finding.summary?.length ? finding.summary : defaultSummary(reasons);
+  const chain = cause === null ? [] : chainFrom(context, cause, wholeChain);
+  const causes = chain.filter(({ reason }, i) => i === 0 || reason.type === 'action').map(({ reason }) => reason);
   return {
     question,
-    statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: citationOf(reason), asOf })),
-    ...(cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain)),
+    summary: summary.map(statementOf),
+    evidence: withNetworkEffects(context, finding.evidence ?? defaultEvidence(reasons, causes, summary)),
+    statements: reasons.map(statementOf),
+    chain,
     election,
     optionEffects,
   };
+}
+
+function statementOf({ asOf, ...reason }: DatedReason): WhyStatement {
+  return { reason, rule: citationOf(reason), asOf };
 }
 
 function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefined {
@@ -40,6 +51,10 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
   switch (subject.type) {
     case 'role':
       return explainRole(context, subject.member);
+    case 'roleChange':
+      return explainRoleChange(context, subject.member, subject.change);
+    case 'campaign':
+      return explainCampaign(context, subject.member, subject.term);
     case 'term':
       return explainTerm(context, subject.member);
     case 'election':
@@ -61,10 +76,7 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
     case 'call':
       return explainCall(context, subject.call);
     case 'response':
-      return explainResponse(
-        log,
-        log.eventsOfCall(subject.call, context.time).findLast(({ kind }) => kind === 'response'),
-      );
+      return explainResponse(context, log.eventsOfCall(subject.call, context.time));
     case 'event':
       return explainEvent(context, log.get(subject.ref));
     case 'flight':

@@ -1,18 +1,32 @@
 /** Explains why a client's request is waiting, or how it ended. */
 
-import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
+import { truncate } from '../../base/index.ts';
+import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
 import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
-import { deliveryOf, requestStateOf } from '../selectors/requestState.ts';
-import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
-import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
+import { type ClusterState, clusterStateAt, followsRaft, type WhyContext } from './clusterState.ts';
+import { firstCommit, superseded } from './entry.ts';
+import { summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
-import { inactivity, missingQuorum, requestFaults, unreachableLeader, withNoElection, withSlowDisk } from './obstacles.ts';
-import type { Reason } from './reasons.ts';
-import type { PartialAnswer } from './subject.ts';
+import { type DatedReason, defaultSummary, eventEvidence, rowOf, type ShortAnswer } from './evidence.ts';
+import { requestFaults } from './obstacles.ts';
+import type { Principle, Reason } from './reasons.ts';
+import type { PartialAnswer, WhyQuestion } from './subject.ts';
+import { entryOf, lostWrite, waitingStatus } from './waitingCall.ts';
 
-/** These reasons for waiting may be due to the lack of a leader. */
-const LEADERLESS: readonly Reason['type'][] = ['noQuorum', 'leaderUnreachable', 'noLeaderForEntry', 'notResent'];
+type CallQuestion = Extract<WhyQuestion, { type: 'call' }>;
+
+/** The headline says where a request waits, so the answer gives the rule that keeps it there. By reason or by request state. */
+const WAIT_PRINCIPLES: Readonly<Record<string, Principle | undefined>> = {
+  notResent: 'neverResent',
+  noLeader: 'needsLeader',
+  readIndex: 'readNeedsMajority',
+  reconnecting: 'retriesEndpoints',
+  paused: 'pauseLooksSlow',
+};
+
+/** A question quotes this many characters of its command. */
+const MAX_COMMAND_LENGTH = 24;
 
 /** Undefined if the call has not begun yet. */
 export function explainCall(context: WhyContext, call: number): PartialAnswer | undefined {
@@ -22,35 +36,95 @@ export function explainCall(context: WhyContext, call: number): PartialAnswer | 
   if (begin === undefined) return undefined;
   const end = events.find((event) => event.kind === 'end');
   if (end === undefined) {
-    const status = waitingStatus(log, clusterStateAt(source, time), call, events);
-    return { question: { type: 'call', state: status.reasons[0]?.type === 'watching' ? 'open' : 'waiting' }, ...status };
+    const cluster = clusterStateAt(source, time);
+    const status = waitingStatus(log, cluster, call, events);
+    const question = questionOf(events, status.reasons[0]?.type === 'watching' ? 'open' : 'waiting');
+    return { question, ...status, ...summarizeWaiting(context, cluster, events, status.reasons) };
   }
-  const question = { type: 'call', state: isDownloaded(events) ? 'ok' : end.outcome.type } as const;
+  const question = questionOf(events, isDownloaded(events) ? 'ok' : end.outcome.type);
   const decisive = decisiveEvent(log, end);
-  const reasons: PartialAnswer['reasons'][number][] = [reasonOf(log, decisive)];
-  if (question.state === 'ok') return explainResponse(log, decisive) ?? { question, reasons, cause: decisive.cause };
+  const reasons: DatedReason[] = [reasonOf(log, decisive)];
+  if (question.state === 'ok') return explainResponse(context, events) ?? { question, reasons, cause: decisive.cause };
   const trigger = decisive.kind === 'response' ? causeOf(log, decisive) : decisive;
   let cause = decisive.cause ?? begin;
+  let short: ShortAnswer = {};
   if (trigger?.kind === 'timer') {
     const earlier = events.filter(({ at }) => at < trigger.at);
-    const status = waitingStatus(log, clusterStateAt(source, trigger.at), call, earlier);
+    const cluster = clusterStateAt(source, trigger.at);
+    const status = waitingStatus(log, cluster, call, earlier);
     // That the write is lost remains true, and is said once, as its later fate.
     const past = status.reasons.filter(({ type }) => type !== 'superseded');
     reasons.push(...past.map((reason) => ('occurredAt' in reason ? reason : { ...reason, asOf: trigger.at })));
     cause = status.cause ?? cause;
+    // The question already says that the time ran out.
+    short = summarizeWaiting({ ...context, time: trigger.at }, cluster, earlier, reasons.slice(1));
   }
-  return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause };
+  return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause, ...short };
 }
 
-/** A txn with compares is explained by them. Undefined unless the event is a response. */
-export function explainResponse(log: EventLog, event: CausalEvent | undefined): PartialAnswer | undefined {
-  if (event?.kind !== 'response') return undefined;
+function questionOf([begin]: readonly CausalEvent[], state: CallQuestion['state']): CallQuestion {
+  const action = begin && 'action' in begin ? begin.action : undefined;
+  return { type: 'call', state, command: action?.type === 'call' ? truncate(callLabel(action), MAX_COMMAND_LENGTH) : '' };
+}
+
+function summarizeWaiting(
+  context: WhyContext,
+  cluster: ClusterState,
+  events: readonly CausalEvent[],
+  reasons: readonly DatedReason[],
+): ShortAnswer {
+  const { summary, evidence } = summarizeWrite(context, cluster, events);
+  if (summary !== undefined) return { summary, evidence };
+  const name = reasons.map((reason) => WAIT_PRINCIPLES[reason.type === 'waits' ? reason.state.type : reason.type]).find(Boolean);
+  const disk = reasons.find(({ type }) => type === 'slowDisk');
+  if (disk !== undefined) return { summary: [disk], evidence };
+  if (name === undefined || !followsRaft(context)) return { summary: defaultSummary(reasons), evidence };
+  const obstacle = reasons.find(({ type }) => type === 'noQuorum' || type === 'leaderUnreachable');
+  const principle: Reason = { type: 'principle', name };
+  return { summary: obstacle ? [obstacle, principle] : [principle], evidence };
+}
+
+/** Empty unless the request waits for the commit of its entry. */
+function summarizeWrite(context: WhyContext, cluster: ClusterState, events: readonly CausalEvent[]): ShortAnswer {
+  const entry = entryOf(events);
+  if (entry === undefined) return {};
+  const history = context.log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
+  if (firstCommit(history) !== undefined) return {};
+  if (!superseded(cluster, entry)?.isFinal) return summarizeWait(cluster, entry, history);
+  return { ...summarizeLoss(context, cluster, entry, history), summary: [{ type: 'principle', name: 'neverAnswered' }] };
+}
+
+function summarizeSuccess(context: WhyContext, events: readonly CausalEvent[], response: EventOf<'response'>): ShortAnswer {
+  const { source, log, time } = context;
+  const entry = entryOf(events);
+  if (entry !== undefined)
+    return summarizeCommit(context, entry, log.eventsOfEntry(entry.term, entry.index, time, entry), response);
+  const steps = events.filter(({ kind }) => ['arrival', 'readIndex', 'readConfirmed'].includes(kind));
+  const rows = steps.slice(-3).map((event) => rowOf(log, event));
+  const trigger = causeOf(log, response);
+  if (trigger?.kind !== 'arrival' || response.response?.type !== 'range') return { evidence: eventEvidence(rows) };
+  const cluster = clusterStateAt(source, response.at);
+  const fault = requestFaults(cluster, 'MsgApp', cluster.model.frame.lastLeader, [response.member])?.cause;
+  return {
+    summary: [{ type: 'localRead', member: response.member, applied: trigger.state.applied }],
+    evidence: eventEvidence([rowOf(log, fault ? log.get(fault) : undefined), ...rows, rowOf(log, response)]),
+  };
+}
+
+/** A txn with compares is explained by them. Undefined unless the call's events include a response. */
+export function explainResponse(context: WhyContext, events: readonly CausalEvent[]): PartialAnswer | undefined {
+  const { log } = context;
+  const event = events.findLast((each) => each.kind === 'response');
+  if (event === undefined) return undefined;
   const { cause, error } = event;
   const trigger = causeOf(log, event);
   const txn = trigger?.kind === 'apply' && event.response?.type === 'txn' ? trigger.txn : event.txn;
   const reason = reasonOf(log, event);
-  if (error !== undefined || txn === undefined || txn.compares.length === 0)
-    return { question: { type: 'call', state: error === undefined ? 'ok' : 'error' }, reasons: [reason], cause };
+  if (error !== undefined) return { question: questionOf(events, 'error'), reasons: [reason], cause };
+  if (txn === undefined || txn.compares.length === 0) {
+    const question = questionOf(events, event.response?.type === 'range' ? 'read' : 'ok');
+    return { question, reasons: [reason], cause, ...summarizeSuccess(context, events, event) };
+  }
   const failed = txn.compares.find(({ holds }) => !holds);
   const compares = (failed === undefined ? txn.compares : [failed]).map((each) => compareReport(each.compare, each));
   return { question: { type: 'compare', holds: txn.succeeded }, reasons: [{ type: 'compared', compares }, reason], cause };
@@ -70,148 +144,4 @@ function laterFate({ source, log, time }: WhyContext, events: readonly CausalEve
   const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time, entry));
   if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
   return [lostWrite(clusterStateAt(source, time), entry) ?? { type: 'mayStillCommit' }];
-}
-
-function lostWrite(cluster: ClusterState, entry: EventOf<'append'>): Reason | undefined {
-  const reason = superseded(cluster, entry);
-  return reason && { ...reason, isOfCall: true };
-}
-
-/** The leader's append of a write. */
-function entryOf(events: readonly CausalEvent[]): EventOf<'append'> | undefined {
-  return events.filter((event) => event.kind === 'append').findLast((append) => append.isLeader);
-}
-
-/** @param events those of the call, before the cluster's time */
-function waitingStatus(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): StatusReasons {
-  const status = pendingStep(log, cluster, call, events);
-  const last = events.findLast(({ kind }) => ['request', 'arrival', 'response', 'failure'].includes(kind));
-  if (last?.kind !== 'arrival' || status.reasons.some(({ type }) => type === 'watching' || type === 'paused')) return status;
-  const lacksLeader = status.reasons.some((reason) =>
-    reason.type === 'waits' ? ['noLeader', 'notReady'].includes(reason.state.type) : LEADERLESS.includes(reason.type),
-  );
-  const reasons = lacksLeader ? withNoElection(cluster, status.reasons) : status.reasons;
-  return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], { ...status, reasons });
-}
-
-/** `requestStateOf` says where an arrived request waits, as it does for the headline. The events give the causes. */
-function pendingStep(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): StatusReasons {
-  const attempt = events.slice(
-    Math.max(
-      0,
-      events.findLastIndex(({ kind }) => kind === 'request'),
-    ),
-  );
-  const [request] = attempt;
-  if (request?.kind !== 'request') return { reasons: [{ type: 'reconnecting' }], cause: events.at(-1) ?? null };
-  const { member } = request;
-  const find = (...kinds: CausalEvent['kind'][]) => attempt.findLast(({ kind }) => kinds.includes(kind));
-  const arrival = find('arrival');
-  const response = find('response');
-  const failure = find('failure', 'requestLoss');
-  if (failure !== undefined) return { reasons: [reasonOf(log, failure), { type: 'reconnecting' }], cause: failure };
-  const isWatch = request.request.type === 'watch';
-  if (response !== undefined && !isWatch) return { reasons: [reasonOf(log, response)], cause: response.cause };
-  const inactive = inactivity(cluster, member);
-  const state = cluster.members.get(member);
-  const server = cluster.run.hosts.get(member)?.member;
-  if (inactive !== undefined || state === undefined || server === undefined)
-    return { reasons: inactive?.reasons ?? [], cause: inactive?.cause ?? request };
-  if (server.calls.watches.has(call)) return { reasons: [{ type: 'watching', member }], cause: arrival ?? request };
-  if (arrival === undefined) return { reasons: [reasonOf(log, request)], cause: request.cause };
-
-  const orObstacle = (reason: Reason, obstacle: StatusReasons | undefined, cause: CausalEvent = arrival): StatusReasons => ({
-    reasons: [reason, ...(obstacle?.reasons ?? [])],
-    cause: obstacle?.cause ?? cause,
-  });
-  const { frame } = cluster.model;
-  const open = frame.calls.find(({ id }) => id === call);
-  const waits = open && requestStateOf(frame, open);
-  const entry = entryOf(attempt);
-  const proposal = attempt.findLast((event) => event.kind === 'proposal');
-  const history = entry === undefined ? [] : log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
-  const writePhase = entry ? 'appended' : proposal && 'forwarded';
-  // The frame has no calls of the workload, and no state for a request that bypasses Raft.
-  const ofWrite = open === undefined && !firstCommit(history) ? writePhase : undefined;
-  const reason: Reason = { type: 'waits', state: waits ?? { type: 'noLeader', member: `n${member}` } };
-  if (waits?.type === 'committed' || waits?.type === 'readApply') {
-    const cause = firstCommit(history) ?? find('readConfirmed');
-    if (state.commit >= waits.index) return orObstacle(reason, undefined, cause);
-    const obstacle = leaderObstacle(cluster, state) ?? requestFaults(cluster, 'MsgApp', state.lead, [member]);
-    return orObstacle(reason, orObstacle({ type: 'awaitsCommitIndex', member, commit: state.commit }, obstacle, cause));
-  }
-  switch (waits?.type ?? ofWrite ?? (state.lead === 0 && 'noLeader')) {
-    case 'notReady':
-    case 'readBlocked':
-      return orObstacle(reason, missingQuorum(cluster, state));
-    case 'noLeader':
-      return orObstacle(reason, missingQuorum(cluster, state), log.lastRoleChange(member, cluster.time, 'any'));
-    case 'proposed':
-    case 'forwarded':
-      if (proposal === undefined) break;
-      return forwardStatus(log, cluster, proposal, attempt);
-    case 'lost':
-    case 'appended':
-    case 'uncommitted': {
-      if (entry === undefined) break;
-      const { reasons, cause } = uncommittedStatus(log, cluster, entry, history);
-      const lost = lostWrite(cluster, entry);
-      return { reasons: lost ? [lost] : waits?.type === 'lost' ? [reason, ...reasons] : reasons, cause };
-    }
-    case 'readIndex':
-      return orObstacle(...unconfirmedRead(cluster, state, reason), find('readIndex'));
-  }
-  return orObstacle({ type: 'inProgress', member }, leaderObstacle(cluster, state));
-}
-
-function unconfirmedRead(
-  cluster: ClusterState,
-  state: MemberRaftState,
-  waits: Reason,
-): readonly [Reason, StatusReasons | undefined] {
-  const { member, lead } = state;
-  const leader = cluster.members.get(lead);
-  const isPostponed = leader?.role === 'StateLeader' && termAt(cluster, lead, leader.commit) !== leader.term;
-  return [
-    isPostponed ? { type: 'readPostponed', leader: lead, term: leader.term } : waits,
-    leaderObstacle(cluster, state, isPostponed ? 'MsgApp' : 'MsgHeartbeat') ??
-      requestFaults(cluster, 'MsgReadIndex', member, [lead]),
-  ];
-}
-
-/** Why the member's leader cannot serve it; undefined if it can. */
-function leaderObstacle(
-  cluster: ClusterState,
-  state: MemberRaftState,
-  request?: 'MsgApp' | 'MsgHeartbeat',
-): StatusReasons | undefined {
-  if (state.lead === 0) return missingQuorum(cluster, state);
-  const leader = cluster.members.get(state.lead);
-  return unreachableLeader(cluster, state.member, state.lead) ?? (leader && missingQuorum(cluster, leader, request));
-}
-
-/** A write that was handed to Raft, and that no leader has appended. */
-function forwardStatus(
-  log: EventLog,
-  cluster: ClusterState,
-  proposal: EventOf<'proposal'>,
-  events: readonly CausalEvent[],
-): StatusReasons {
-  const { member } = proposal;
-  const forward = events.filter((event) => event.kind === 'message').findLast(({ message }) => message.type === 'MsgProp');
-  if (forward === undefined) return { reasons: [reasonOf(log, proposal)], cause: proposal.cause };
-  const { loss, receive, faults = [] } = log.flightOf(forward.flight, forward.at) ?? {};
-  const isDropped = receive?.kind === 'receive' && receive.check.type !== 'forwarded';
-  const dropEvent = loss ?? (isDropped ? receive : undefined);
-  if (dropEvent !== undefined && dropEvent.at < cluster.time)
-    return { reasons: [reasonOf(log, dropEvent), { type: 'notResent', member }], cause: dropEvent };
-  const fault = faults.findLast(({ at }) => at < cluster.time);
-  if (fault?.effect === 'held') return { reasons: [reasonOf(log, fault)], cause: fault.cause };
-  const inactive = inactivity(cluster, forward.to);
-  const status = deliveryOf(cluster.model.frame, forward);
-  const forwarding: Reason = {
-    type: 'waits',
-    state: { type: 'forwarded', member: `n${forward.from}`, to: `n${forward.to}`, status },
-  };
-  return { reasons: [forwarding, ...(inactive?.reasons ?? [])], cause: inactive?.cause ?? forward };
 }

@@ -2,13 +2,14 @@
  * Follows causes for explanations. It departs from the event log in two places, so as to arrive at the user's action: a timeout
  * continues with the fault that kept the messages away, and an adopted term with how its sender came to have it.
  */
-import type { CausalEvent, EventLog, EventOf, EventRef } from '../../sim/index.ts';
+import { actionRef, type CausalEvent, type EventLog, type EventOf, type EventRef, isFault } from '../../sim/index.ts';
+import { describeFault, isHarmful } from '../fold/faults/table.ts';
+import type { ElectionTimer } from './campaignEvents.ts';
 import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
+import { datedRow, type EventRow, rowOf } from './evidence.ts';
 import { missingQuorum, requestFaults, unreachableLeader } from './obstacles.ts';
 import type { WhyStep } from './subject.ts';
-
-type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
 
 /** Each step may replay a part of the run, so an answer that does not list them all looks only this far for an action. */
 const MAX_STEPS_TO_ACTION = 60;
@@ -48,17 +49,27 @@ function sourceOfTerm(log: EventLog, sent: CausalEvent, receipt: CausalEvent): C
 }
 
 /** Latest first: all causes with repeated timeouts folded, or else the direct cause and the action at the root, if there is one. */
-export function chainFrom(
-  context: WhyContext,
-  first: EventRef,
-  isWhole: boolean,
-): { readonly chain: readonly WhyStep[]; readonly hasMoreCauses: boolean } {
+export function chainFrom(context: WhyContext, first: EventRef, isWhole: boolean): readonly WhyStep[] {
   const events: CausalEvent[] = [];
   for (const event of causesFrom(context, first)) if (events.push(event) === MAX_STEPS_TO_ACTION && !isWhole) break;
   const ends = events.filter((event, i) => i === 0 || event.kind === 'action');
-  const chain = isWhole ? foldTimeouts(context.log, events) : ends.map((event) => stepOf(context.log, event));
-  const hasRepeats = events.some((event) => previousTimeout(context.log, event) !== undefined);
-  return { chain, hasMoreCauses: ends.length < events.length || hasRepeats };
+  return isWhole ? foldTimeouts(context.log, events) : ends.map((event) => stepOf(context.log, event));
+}
+
+/** The fault at the root of an event's causes. */
+export function faultBehind(context: WhyContext, event: EventRef): EventRow | undefined {
+  const reason = chainFrom(context, event, false).at(-1)?.reason;
+  return reason?.type === 'action' && reason.action.is !== 'call' ? datedRow(reason) : undefined;
+}
+
+/** The latest action in [from, to] that started, resumed or reconnected one of these members. */
+export function repairOf({ source, log }: WhyContext, members: readonly number[], from: number, to: number): EventRow | undefined {
+  const entry = source.history.run.kernel.journal.findLast(({ at, action }) => {
+    if (at < from || at > to || !isFault(action) || isHarmful(action)) return false;
+    const named = 'links' in action ? action.links.flat() : describeFault(action).members;
+    return named.some((member) => members.includes(member));
+  });
+  return entry && rowOf(log, log.get(actionRef(entry)));
 }
 
 function stepOf(log: EventLog, event: CausalEvent): WhyStep {

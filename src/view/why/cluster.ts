@@ -1,8 +1,10 @@
 /** Explains states of the cluster that the headline reports: a quorum, a lagging member, an alarm, and the active faults. */
+
+import type { MemberRaftState } from '../../sim/index.ts';
 import { replicates } from '../availability/index.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { snapshotNeedOf } from '../selectors/catchUp.ts';
-import { clusterStateAt, type WhyContext } from './clusterState.ts';
+import { type ClusterState, clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import { countAmong, missingQuorum, noElection, peersOf, requestFaults, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
@@ -22,7 +24,23 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Par
   // The disk comes last, where it replaces its fault.
   const reasons = [...own.filter(({ type }) => type !== 'slowDisk'), ...noElection(cluster), ...(faults?.reasons ?? [])];
   const status = withSlowDisk(cluster, [member, ...voters], { reasons, cause: null });
-  return { question: { type: 'quorum', member, outcome }, ...status, cause: (obstacle ?? faults)?.cause ?? null };
+  const summary = outcome === 'missing' && state.role === 'StateLeader' ? cutOffSummary(cluster, state, own) : undefined;
+  return { question: { type: 'quorum', member, outcome }, ...status, summary, cause: (obstacle ?? faults)?.cause ?? null };
+}
+
+/** Says why the leader cannot commit, and then why it still leads or why its own side is not enough. */
+function cutOffSummary(
+  { members }: ClusterState,
+  { member, term }: MemberRaftState,
+  obstacles: readonly Reason[],
+): readonly Reason[] | undefined {
+  const [obstacle] = obstacles;
+  if (obstacle?.type !== 'noQuorum' || obstacles.length > 1) return undefined;
+  const successor = [...members.values()].find((other) => other.role === 'StateLeader' && other.term > term);
+  return [
+    obstacle,
+    successor ? { type: 'unawareOfTerm', member, term: successor.term } : { type: 'principle', name: 'countsAllVoters' },
+  ];
 }
 
 /** Undefined unless the leader lacks the member's acknowledgement of its last entry. */

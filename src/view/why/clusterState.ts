@@ -1,8 +1,10 @@
 /** Reads the members of a run, and its availability model, just before one instant. */
 import { raftTermAt } from '../../engine/raft/index.ts';
 import {
+  type CausalEvent,
   type Configuration,
   type EventLog,
+  type EventOf,
   type EventRef,
   type History,
   type InlineRun,
@@ -65,4 +67,24 @@ export function countQuorum(config: Configuration, members: readonly number[]): 
 export function termAt({ run }: ClusterState, member: number, index: number): number {
   const raft = run.hosts.get(member)?.member.raft;
   return (raft && raftTermAt(raft, index)) ?? 0;
+}
+
+/** The voters of both halves of a configuration, after the member `first`. */
+export function votersOf({ voters, votersOutgoing }: Configuration, first: number): readonly number[] {
+  const others = [...voters, ...votersOutgoing].filter((voter) => voter !== 0).sort();
+  return [...new Set([first, ...others])];
+}
+
+/** Whether the run has no unsafe switch. */
+export function followsRaft({ source }: WhyContext): boolean {
+  return !source.history.run.kernel.scenario.unsafe?.length;
+}
+
+export function isWin(event: CausalEvent, term: number): event is EventOf<'role'> {
+  return event.kind === 'role' && event.reason === 'elected' && event.after.term === term;
+}
+
+/** @param member chooses the cluster, if a forced new one has reused the term */
+export function winOf({ log, time }: WhyContext, term: number, member?: number): EventOf<'role'> | undefined {
+  return log.eventsOfTerm(term, time, member).find((event) => isWin(event, term));
 }

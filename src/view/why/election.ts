@@ -1,11 +1,14 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
-import { type CausalEvent, type EventOf, type MemberRaftState, memberRef, type VoteCheck } from '../../sim/index.ts';
+import { type CausalEvent, type EventOf, type MemberRaftState, memberRef } from '../../sim/index.ts';
 import { expiringTimers, guarantees, lostVoteOf } from '../availability/index.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { ballotState, votesCastFor } from '../selectors/election.ts';
-import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
+import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, mainRefusal, roleChanges } from './campaignEvents.ts';
+import { summarizeCampaign } from './campaignEvidence.ts';
+import { type ClusterState, clusterStateAt, countQuorum, isWin, type WhyContext, winOf } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { faultStatus, faultsInEffect } from './faultsInEffect.ts';
 import {
@@ -22,14 +25,10 @@ import { memberOptionEffects } from './optionEffects.ts';
 import type { Reason } from './reasons.ts';
 import type { MemberRoleOrHealth, PartialAnswer } from './subject.ts';
 
-type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
-type Outcome = Pick<PartialAnswer, 'reasons' | 'cause'>;
+type Outcome = Pick<PartialAnswer, 'reasons' | 'cause' | 'summary' | 'evidence'>;
 
-/** Most informative first, as in the headline. */
-const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'staleTerm', 'leaderAlive'];
-
-/** From the end of a campaign, by way of the response and the voter's fsync. */
-const MAX_STEPS_TO_VOTE = 6;
+/** Only these faults count against a majority. */
+const SILENCING: readonly ActionDescription['is'][] = ['stop', 'pause', 'cut', 'isolate', 'split', 'diskStall', 'diskSlow'];
 
 export function explainRole(context: WhyContext, member: number): PartialAnswer | undefined {
   const { source, log, time } = context;
@@ -59,7 +58,7 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
   }
   const reasons: Reason[] = [reasonOf(log, change)];
   if (change.reason === 'campaignLost') {
-    const rejection = log.chainOf(change, MAX_STEPS_TO_VOTE).find(({ kind }) => kind === 'vote');
+    const rejection = decisiveVote(log, change);
     if (rejection !== undefined) reasons.push(reasonOf(log, rejection));
   } else if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
     const isPreVote = state.role === 'StatePreCandidate';
@@ -82,19 +81,32 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
       cause: null,
     }),
     cause: change.cause,
+    ...(change.reason === 'elected' && summarizeCampaign(context, log.eventsOfTerm(state.term, time, member), member, state.term)),
   });
 }
 
 /** Undefined if every voter gets heartbeats. */
 export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
-  const [first, second] = expiringTimers(cluster.model.frame);
+  const timers = expiringTimers(cluster.model.frame);
+  const [first, second] = timers;
   if (first === undefined) return undefined;
   const { ordinal: member, timerFrom: resetAt, timerAt: dueAt } = first;
   const next = second && { member: second.ordinal, dueAt: second.timerAt };
   const faults = requestFaults(cluster, 'MsgHeartbeat', first.leader || cluster.model.frame.lastLeader, [member]);
   const reasons: Reason[] = [{ type: 'firstTimer', member, resetAt, dueAt, next }, ...noElection(cluster)];
-  return { question: { type: 'firstTimer', member }, reasons, cause: faults?.cause ?? null };
+  const summary: Reason[] = [{ type: 'principle', name: 'awaitsTimeout' }];
+  const rows = timers.flatMap(({ ordinal, timerAt }) => {
+    const state = cluster.members.get(ordinal);
+    return state ? { member: ordinal, timeout: state.electionTimeout * state.tick, left: Math.max(0, timerAt - time) } : [];
+  });
+  return {
+    question: { type: 'firstTimer', member },
+    summary,
+    evidence: { type: 'timers', rows },
+    reasons,
+    cause: faults?.cause ?? null,
+  };
 }
 
 /** The obstacle, the logs that are too old, and the faults. Undefined without an obstacle. */
@@ -109,8 +121,14 @@ export function explainNoElection({ source, time }: WhyContext): PartialAnswer |
       ? logBehind(cluster, state, 0)
       : [],
   );
-  const faults = faultStatus(faultsInEffect(cluster));
-  return { question: { type: 'noElection' }, reasons: [reason, ...logs, ...(faults?.reasons ?? [])], cause: faults?.cause ?? null };
+  const all = faultsInEffect(cluster);
+  const faults = faultStatus(
+    reason.obstacle.type === 'tooFew' ? all.filter(({ description }) => SILENCING.includes(description.is)) : all,
+  );
+  const status = { reasons: [reason, ...logs, ...(faults?.reasons ?? [])], cause: faults?.cause ?? null };
+  if (reason.obstacle.type === 'tooFew')
+    return { question: { type: 'noMajority' }, summary: [{ type: 'principle', name: 'countsAllVoters' }], ...status };
+  return { question: { type: 'noElection' }, summary: [logs[0] ?? reason], ...status };
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): PartialAnswer | undefined {
@@ -122,19 +140,11 @@ export function explainTerm({ log, time }: WhyContext, member: number): PartialA
 }
 
 /** The election that a leader won; for any other member, the latest one from its term on whose winner a running member knows. */
-function latestElection(
-  { log, time }: WhyContext,
-  cluster: ClusterState,
-  own: MemberRaftState | undefined,
-): PartialAnswer['election'] {
+function latestElection(context: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): PartialAnswer['election'] {
   const withLeader = [...cluster.members.values()].filter(({ lead, term }) => lead !== 0 && term >= (own?.term ?? 0));
   const known = own?.role === 'StateLeader' ? own : withLeader.sort((a, b) => b.term - a.term)[0];
-  const winEvent = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
+  const winEvent = known && winOf(context, known.term, known.member);
   return winEvent && electionOf(winEvent);
-}
-
-function isWin(event: CausalEvent, term: number): event is EventOf<'role'> {
-  return event.kind === 'role' && event.reason === 'elected' && event.after.term === term;
 }
 
 export function electionOf({ member: winner, after: { term }, config }: EventOf<'role'>): PartialAnswer['election'] {
@@ -159,21 +169,6 @@ export function explainElection(context: WhyContext, term: number, other: number
   // A campaign from before the member last heard from a leader was not part of this election.
   const isRival = attempt !== undefined && attempt.at >= (cluster.members.get(other)?.leaderHeardAt ?? timer.at);
   return { question, ...(isRival ? lostCampaign(context, events, winEvent, timer, attempt) : noCampaign(cluster, timer, other)) };
-}
-
-function candidacyOf(events: readonly CausalEvent[], member: number, term: number): EventOf<'role'> | undefined {
-  return roleChanges(events, member).find(({ after }) => after.role === 'StateCandidate' && after.term === term);
-}
-
-function roleChanges(events: readonly CausalEvent[], member: number): EventOf<'role'>[] {
-  return events.filter((event) => event.kind === 'role').filter((event) => event.member === member);
-}
-
-/** The timeout with which a member last began to campaign for `term`. */
-function lastTimer(events: readonly CausalEvent[], member: number, term: number, until: number): ElectionTimer | undefined {
-  return events
-    .filter((event): event is ElectionTimer => event.kind === 'timer' && event.timer === 'election')
-    .findLast((timer) => timer.member === member && timer.term === term - 1 && timer.at <= until);
 }
 
 function lostCampaign(
@@ -209,21 +204,14 @@ function lostCampaign(
         ];
   if (obstacle !== undefined)
     return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
-  const [refusal] = events
-    .filter((event) => event.kind === 'vote')
-    .filter(
-      (vote) => vote.candidate === other && vote.at >= attempt.at && vote.isPreVote === isPreVote && vote.outcome !== 'granted',
-    )
-    .sort((a, b) => REFUSALS.indexOf(a.check.type) - REFUSALS.indexOf(b.check.type) || isOwnVote(a) - isOwnVote(b));
+  const refusal = mainRefusal(
+    events.filter((event) => event.kind === 'vote' && event.isPreVote === isPreVote),
+    attempt,
+  );
   if (refusal !== undefined) return { reasons: [...counted, reasonOf(log, refusal)], cause: refusal };
   return endEvent === undefined
     ? { reasons: counted, cause: attempt }
     : { reasons: [...counted, reasonOf(log, endEvent)], cause: endEvent };
-}
-
-/** A rival's vote for itself explains less than a vote that either could have got. */
-function isOwnVote({ member, check }: EventOf<'vote'>): number {
-  return check.type === 'alreadyVoted' && check.vote === member ? 1 : 0;
 }
 
 /** @param cluster the state when the winner's timer expired */

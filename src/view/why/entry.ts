@@ -2,24 +2,38 @@
 
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
+import { entryText } from '../frame/entryTexts.ts';
+import { writeLabel } from '../frame/keyChanges.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
+import { summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, peersOf, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
-import type { PartialAnswer } from './subject.ts';
+import type { EntryFate, PartialAnswer } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
-export function explainEntry({ source, log, time }: WhyContext, entry: LogPosition): PartialAnswer | undefined {
+export function explainEntry(context: WhyContext, entry: LogPosition): PartialAnswer | undefined {
+  const { source, log, time } = context;
   const events = log.eventsOfEntry(entry.term, entry.index, time);
   if (events.length === 0) return undefined;
+  const cluster = clusterStateAt(source, time);
+  const text = entryText(cluster.model.frame.texts, entry.term, entry.index);
+  const questionOf = (state: EntryFate) => ({ type: 'entry', state, index: entry.index, write: text && writeLabel(text) }) as const;
   const commit = firstCommit(events);
   if (commit !== undefined) {
     const by = { term: commit.term, index: commit.index };
     const indirect: Reason[] = commit.index > entry.index && commit.isLeader ? [{ type: 'committedWithLater', ...entry, by }] : [];
-    return { question: { type: 'entry', state: 'committed' }, reasons: [reasonOf(log, commit), ...indirect], cause: commit.cause };
+    const reasons = [reasonOf(log, commit), ...indirect];
+    return { question: questionOf('committed'), reasons, cause: commit.cause, ...summarizeCommit(context, entry, events) };
   }
-  const { isOverwritten, ...status } = uncommittedStatus(log, clusterStateAt(source, time), entry, events);
-  return { question: { type: 'entry', state: isOverwritten ? 'overwritten' : 'uncommitted' }, ...status };
+  const { isOverwritten, ...status } = uncommittedStatus(log, cluster, entry, events);
+  if (!isOverwritten && !superseded(cluster, entry)?.isFinal)
+    return { question: questionOf('uncommitted'), ...status, ...summarizeWait(cluster, entry, events) };
+  return {
+    question: questionOf(isOverwritten ? 'overwritten' : 'superseded'),
+    ...status,
+    ...summarizeLoss(context, cluster, entry, events),
+  };
 }
 
 export function firstCommit(events: readonly CausalEvent[]): EventOf<'commit'> | undefined {
@@ -101,13 +115,15 @@ function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEv
   return change !== undefined && change.at > appended.at ? change : undefined;
 }
 
-/** A reason if a running member has committed the index of this uncommitted entry, and so another entry. */
+/** A reason if a running member has committed another entry at this index, or one of a later term before it. */
 export function superseded(cluster: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
-  const terms = [...cluster.members.values()]
-    .filter(({ commit }) => commit >= index)
-    .map(({ member }) => termAt(cluster, member, index));
-  const isFinal = guarantees(cluster.model, 'safety');
-  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms), isOfCall: false, isFinal };
+  const [committed] = [...cluster.members.values()]
+    .map(({ member, commit }) => ({ byIndex: Math.min(commit, index), byTerm: termAt(cluster, member, Math.min(commit, index)) }))
+    .filter(({ byIndex, byTerm }) => byIndex === index || byTerm > term)
+    .sort((a, b) => b.byIndex - a.byIndex || b.byTerm - a.byTerm);
+  return (
+    committed && { type: 'superseded', index, term, ...committed, isOfCall: false, isFinal: guarantees(cluster.model, 'safety') }
+  );
 }
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {

@@ -2,7 +2,7 @@
  * Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named.
  */
 import { deepEqual } from '../../base/index.ts';
-import { actionRef, type EventRef, type MemberRaftState } from '../../sim/index.ts';
+import { actionRef, type EventRef, isLinked, type MemberRaftState } from '../../sim/index.ts';
 import {
   type Answer,
   canPersist,
@@ -23,6 +23,7 @@ import type { MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
+import type { Absence } from './evidence.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import type { QuorumCount, Reason, ReasonOf } from './reasons.ts';
 
@@ -83,6 +84,12 @@ export function inactivity(cluster: ClusterState, member: number): StatusReasons
   const own = cluster.model.frame.members.filter(({ ordinal }) => ordinal === member);
   const fault = faultsAffecting(cluster, (model) => own.map((each) => canRun(model, each))).at(-1);
   return { reasons: [reason], cause: fault?.action ?? removalOf(cluster, [member]) };
+}
+
+/** Undefined if the member runs, and no cut separates it from `peer`. */
+export function absenceOf(cluster: ClusterState, member: number, peer: number): Absence | undefined {
+  if (!isActive(cluster, member)) return cluster.members.has(member) ? 'paused' : 'down';
+  return member === peer || isLinked(cluster.model.frame.cut, member, peer) ? undefined : 'cutOff';
 }
 
 /** The faults that may keep one of `others` from responding to the member's request; undefined if there are none. */

@@ -147,8 +147,8 @@ interface StateFacts {
   commitStuck: { leader: number; leaderTerm: number; index: number; term: number };
   committedWithLater: { index: number; term: number; by: LogPosition };
   notOnLeader: { leader: number; leaderTerm: number; index: number; term: number };
-  /** `byTerm` is 0 if the committed entry has been compacted. `isFinal`: no switch can undo a commit. */
-  superseded: { index: number; term: number; byTerm: number; isOfCall: boolean; isFinal: boolean };
+  /** The committed entry at `byIndex` has `byTerm`, or 0 if it has been compacted. `isFinal`: no switch can undo a commit. */
+  superseded: { index: number; term: number; byIndex: number; byTerm: number; isOfCall: boolean; isFinal: boolean };
   noLeaderForEntry: { index: number; term: number };
 
   waits: { state: RequestState };
@@ -164,10 +164,51 @@ interface StateFacts {
   committedAnyway: { index: number; at: number };
 }
 
+/** The fields of each type of reason that appears only in an answer's summary or evidence. */
+interface SummaryFacts {
+  /** `isLasting`: no wipe or forced new cluster has put committed entries at risk. */
+  majorityStored: { stored: QuorumCount; isLasting: boolean };
+  lacksMajority: { stored: QuorumCount };
+  /** `wasOnMajority`: a leader of a later term had copied it to a majority. Raft, Figure 8. */
+  neverCommitted: { wasOnMajority: boolean; isOverwritten: boolean };
+  /** `holders` is set if no majority ever had the entry. */
+  leaderAppended: { leader: number; index: number; holders?: readonly number[] | undefined };
+  onDisks: { stored: QuorumCount };
+  leaderCommitted: { leader: number; index: number };
+  /** `committed`: the index of the entry whose commit ruled this one out. */
+  wonWithout: { leader: number; term: number; committed: number | undefined };
+  overwritten: { members: readonly number[]; index: number; leader: number };
+  localRead: { member: number; applied: number };
+  /** `rival` had timed out no later than the winner, and failed for this cause. */
+  wonCampaign: {
+    winner: number;
+    start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | { rival: number; isTie: boolean; cause: CampaignFailure };
+  };
+  votesSplit: { candidates: readonly number[] };
+  unawareOfTerm: { member: number; term: number };
+  learnedLeader: { member: number; leader: number; term: number };
+  principle: { name: Principle };
+}
+
+/** The general rules that answer a question together with its evidence. */
+export type Principle =
+  | 'neverAnswered'
+  | 'neverResent'
+  | 'needsLeader'
+  | 'readNeedsMajority'
+  | 'retriesEndpoints'
+  | 'pauseLooksSlow'
+  | 'countsAllVoters'
+  | 'awaitsTimeout'
+  | 'higherTermWins';
+
+type CampaignFailure = 'logBehind' | 'leaderAlive' | 'tooFewVotes';
+
 type Tagged<Facts> = { [Type in keyof Facts]: { readonly type: Type } & Readonly<Facts[Type] & object> }[keyof Facts];
 
 export type UndatedEventReason = Tagged<EventFacts>;
 export type EventReason = UndatedEventReason & { readonly occurredAt: number };
 export type StateReason = Tagged<StateFacts>;
-export type Reason = EventReason | StateReason;
+export type SummaryReason = Tagged<SummaryFacts>;
+export type Reason = EventReason | StateReason | SummaryReason;
 export type ReasonOf<Type extends Reason['type']> = Extract<Reason, { readonly type: Type }>;

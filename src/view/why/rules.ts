@@ -1,6 +1,6 @@
 /** The rule or topic behind each reason. The rule table has their citations. */
 import { type AnyRule, CITATIONS, type Citation, type CitedTopic } from '../rules/ruleTable.ts';
-import type { Reason, ReasonOf } from './reasons.ts';
+import type { Principle, Reason, ReasonOf } from './reasons.ts';
 
 /** The reasons that are absent, such as a user's action, involve no rule. */
 const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
@@ -54,6 +54,25 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   reconnecting: 'etcd',
   mayStillCommit: 'retries',
   committedAnyway: 'retries',
+  majorityStored: 'leaderCompleteness',
+  lacksMajority: 'leaderCommit',
+  localRead: 'etcd',
+  wonCampaign: 'winElection',
+  votesSplit: 'voteOnce',
+  unawareOfTerm: 'higherTerm',
+  learnedLeader: 'leaderFound',
+};
+
+const PRINCIPLE_RULES: Readonly<Record<Principle, AnyRule | CitedTopic>> = {
+  neverAnswered: 'clientCommand',
+  neverResent: 'retries',
+  needsLeader: 'forwarding',
+  readNeedsMajority: 'readIndex',
+  retriesEndpoints: 'etcd',
+  pauseLooksSlow: 'etcd',
+  higherTermWins: 'higherTerm',
+  countsAllVoters: 'majority',
+  awaitsTimeout: 'followerTimeout',
 };
 
 const WAIT_RULES: Readonly<Partial<Record<ReasonOf<'waits'>['state']['type'], AnyRule | CitedTopic>>> = {
@@ -74,6 +93,10 @@ function ruleOf(reason: Reason): AnyRule | CitedTopic | undefined {
   switch (reason.type) {
     case 'lost':
       return reason.how === 'stopped' || reason.how === 'absent' ? 'crashes' : 'majority';
+    case 'neverCommitted':
+      return reason.wasOnMajority ? 'leaderCommit' : 'appendConflict';
+    case 'principle':
+      return PRINCIPLE_RULES[reason.name];
     case 'waits':
       return WAIT_RULES[reason.state.type] ?? 'etcd';
     case 'laterTerm':

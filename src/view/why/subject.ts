@@ -2,12 +2,17 @@
 import type { RaftRole } from '../../engine/raft/index.ts';
 import type { EventRef } from '../../sim/index.ts';
 import type { Citation } from '../rules/ruleTable.ts';
+import type { DatedReason, Evidence, ShortAnswer } from './evidence.ts';
 import type { Reason } from './reasons.ts';
 
 /** Members are ordinals, and times are virtual µs. */
 export type WhySubject =
   /** Why the member has its role, or is not running. */
   | { readonly type: 'role'; readonly member: number }
+  /** Why the member last stepped down, began to follow a leader, or began to campaign. */
+  | { readonly type: 'roleChange'; readonly member: number; readonly change: RoleChange }
+  /** Why the member won this term or did not. Without a term, the subject is its latest campaign. */
+  | { readonly type: 'campaign'; readonly member: number; readonly term?: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
   /** Why the election timer that expires first does so. */
@@ -39,19 +44,43 @@ export type WhySubject =
   /** Why the leader of `term` won it, and `other` did not. */
   | { readonly type: 'election'; readonly term: number; readonly other: number };
 
+export type RoleChange = 'steppedDown' | 'follows' | 'campaigns';
+
 /** The question that an answer is headed with. It depends on the subject's state. */
 export type WhyQuestion =
   | { readonly type: 'role'; readonly member: number; readonly role: MemberRoleOrHealth }
   | { readonly type: 'term'; readonly member: number; readonly term: number }
+  | { readonly type: 'roleChange'; readonly member: number; readonly change: RoleChange; readonly leader: number }
+  | { readonly type: 'campaign'; readonly member: number; readonly term: number; readonly outcome: 'won' | 'lost' | 'split' }
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
   /** 'outdated': it reaches a quorum only with voters of a later term. */
   | { readonly type: 'quorum'; readonly member: number; readonly outcome: 'reached' | 'missing' | 'outdated' }
   | { readonly type: 'lag' | 'firstTimer'; readonly member: number }
   | { readonly type: 'compare'; readonly holds: boolean }
-  | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
-  | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
+  /** `write` names a put, delete or txn as the headline does. */
+  | { readonly type: 'entry'; readonly state: EntryFate; readonly index: number; readonly write: string | undefined }
+  | {
+      readonly type: 'call';
+      readonly state: 'waiting' | 'open' | 'ok' | 'read' | 'error' | 'timeout' | 'canceled';
+      readonly command: string;
+    }
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
-  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' | 'alarm' | 'faults' | 'noElection' };
+  | {
+      readonly type:
+        | 'sent'
+        | 'lost'
+        | 'messageFault'
+        | 'watchEvent'
+        | 'lease'
+        | 'event'
+        | 'alarm'
+        | 'faults'
+        | 'noElection'
+        | 'noMajority';
+    };
+
+/** A `superseded` entry can never be committed, but no leader has overwritten it yet. */
+export type EntryFate = 'committed' | 'uncommitted' | 'superseded' | 'overwritten';
 
 export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
 
@@ -76,6 +105,10 @@ export interface OptionEffect {
 
 export interface WhyAnswer {
   readonly question: WhyQuestion;
+  /** The one or two statements that answer the question. */
+  readonly summary: readonly WhyStatement[];
+  readonly evidence: Evidence;
+  /** Every reason, in full. */
   readonly statements: readonly WhyStatement[];
   readonly optionEffects: readonly OptionEffect[];
   /**
@@ -83,16 +116,14 @@ export interface WhyAnswer {
    * start.
    */
   readonly chain: readonly WhyStep[];
-  /** The whole chain has more steps than the short one. */
-  readonly hasMoreCauses: boolean;
   /** The election that can be asked about next, with the members that did not win it. */
   readonly election: { readonly term: number; readonly winner: number; readonly others: readonly number[] } | undefined;
 }
 
 /** An answer before its rules and its chain have been looked up. */
-export interface PartialAnswer {
+export interface PartialAnswer extends ShortAnswer {
   readonly question: WhyQuestion;
-  readonly reasons: readonly (Reason & { readonly asOf?: number })[];
+  readonly reasons: readonly DatedReason[];
   readonly cause: EventRef | null;
   readonly election?: WhyAnswer['election'];
   /** By default, those of the decisions among the reasons. */

@@ -223,7 +223,9 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
     page: await read(),
     title: document.title,
     Store: await after(() => app.arrangement.dispatch({ type: 'showRegion', region: 'store' })),
-    inspector: await after(() => app.inspect({ type: 'headline' })),
+    inspector: await after(() =>
+      app.inspect({ type: 'question', subject: { type: 'role', member: 1 }, askedAt: runOf(app).playhead() }),
+    ),
     'inspector on a member': await after(() => app.inspect({ type: 'member', member: 1 })),
     console: await after(() => {
       consoles.activate(1);

@@ -1,6 +1,6 @@
 /** Asks a question at the end of a run, and returns the answer as lines of text. */
 import { type History, replayHistory } from '../../../src/sim/index.ts';
-import { answerWhy, type WhySource, type WhySubject, whySourceOf } from '../../../src/view/index.ts';
+import { answerWhy, type WhyAnswer, type WhySource, type WhySubject, whySourceOf } from '../../../src/view/index.ts';
 import { createCheckpointWriter } from '../../../src/workers/historian/checkpointWriter.ts';
 import type { Cluster } from '../../sim/support.ts';
 import { TEXTS } from './texts.ts';
@@ -26,4 +26,12 @@ export function why(cluster: Pick<Cluster, 'run'>, subject: WhySubject, language
     ...answer.statements.map((each) => `${texts.explanation(each)}${each.rule ? ` [${texts.rule(each.rule).label}]` : ''}`),
     ...answer.chain.slice(-1).map(({ reason }) => `← ${texts.summary(reason)}`),
   ].map((line) => line.replaceAll('\u00a0', ' '));
+}
+
+/** The question, the short answer, and each row of its evidence. */
+export function firstScreen({ question, summary, evidence }: WhyAnswer, language: keyof typeof TEXTS = 'en'): string[] {
+  const texts = TEXTS[language];
+  const rows =
+    evidence.type === 'events' ? evidence.rows.map(texts.event) : texts.table(evidence).rows.map((cells) => cells.join(' | '));
+  return [texts.question(question), texts.answer(summary), ...rows].map((line) => line.replaceAll('\u00a0', ' '));
 }

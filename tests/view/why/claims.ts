@@ -255,9 +255,9 @@ export const CLAIMS: ClaimTable = {
     before(leader).role === 'StateLeader' && before(leader).term === leaderTerm,
     before(leader).termAt(index) !== term,
   ],
-  superseded: ({ index, term, byTerm }, { run }) => [
-    byTerm !== term,
-    statesOf(run).some((state) => state.commit >= index && state.termAt(index) === byTerm),
+  superseded: ({ index, term, byIndex, byTerm }, { run }) => [
+    byIndex === index ? byTerm !== term : byIndex < index && byTerm > term,
+    statesOf(run).some((state) => state.commit >= byIndex && state.termAt(byIndex) === byTerm),
   ],
   noLeaderForEntry: ({ term }, { run }) => statesOf(run).map((state) => state.role !== 'StateLeader' || state.term < term),
   waits({ state }, { before }) {

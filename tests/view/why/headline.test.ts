@@ -7,7 +7,7 @@
 import { expect, it } from 'vitest';
 import type { Compare, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { type Action, type CallAction, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
-import { answerWhy, type Explanation, explain, frameAfter, headlineQuestions } from '../../../src/view/index.ts';
+import { answerWhy, clusterQuestions, type Explanation, explain, frameAfter, headlineQuestion } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
 import { act, ask, type Cluster, createCluster, createLedCluster, get, healAll, isolate, pass, put } from '../../sim/support.ts';
 import { headlineText } from '../headlineText.ts';
@@ -30,7 +30,7 @@ function headlineOf(
   return {
     explanation,
     text: headlineText(explanation),
-    answers: headlineQuestions(frame, explanation, journal).map((subject) => why(cluster, subject, language)),
+    answers: [headlineQuestion(frame, explanation, journal) ?? []].flat().map((subject) => why(cluster, subject, language)),
   };
 }
 
@@ -67,14 +67,18 @@ it.each([
   ['a fast clock', [{ type: 'clock', member: 3, rate: 2 }], 1, /n3.*×2/],
   ['lost messages', [{ type: 'loss', links: ALL, percent: 70 }], 0.3, /70%/],
   ['slow links', [{ type: 'slow', links: ALL, latency: 1500 * MILLISECOND }], 5, /slow|latency/i],
-] satisfies [string, Action[], number, RegExp][])('names the fault behind %s', (_name, faults, seconds, fault) => {
-  const cluster = ledByN1();
-  for (const each of faults) act(cluster, each);
-  pass(cluster, seconds * SECOND);
-  const [lines = []] = headlineOf(cluster).answers;
-  expect(lines.join('\n')).toMatch(fault);
-  expect(lines.at(-1)).toMatch(/^← User action/);
-});
+] satisfies [string, Action[], number, RegExp][])(
+  'names the fault behind %s in the questions about the cluster',
+  (_name, faults, seconds, fault) => {
+    const cluster = ledByN1();
+    for (const each of faults) act(cluster, each);
+    pass(cluster, seconds * SECOND);
+    const subjects = clusterQuestions(clusterStateAt(sourceOf(cluster), cluster.run.kernel.now).model.frame);
+    const lines = subjects.flatMap((subject) => why(cluster, subject));
+    expect(lines.join('\n')).toMatch(fault);
+    expect(lines.at(-1)).toMatch(/^← User action/);
+  },
+);
 
 it('explains why a member is behind by the fault that has ended', () => {
   const cluster = ledByN1();
@@ -185,12 +189,10 @@ it.each([
 ])('tells the votes cast from those received, among %i', (members, faults, candidates) => {
   const cluster = play(members, PAPER, ...faults, { type: 'electionTimeout', members: candidates }, 0.015);
   expect(headlineOf(cluster).text).toMatch(/n1.* 2\b/);
-  expectAnswer(
-    cluster,
-    { type: 'splitVote' },
-    /n1 has received 1 vote \(n1\).*Voters have cast 2 votes \(n1 and n\d\) for it/,
-    /n1 已收到 1 张选票（n1）.*已投给它的有 2 票/,
-  );
+  expectAnswer(cluster, { type: 'splitVote' }, /^Why are the votes of term \d split/, /选票为什么被瓜分/);
+  const role = { type: 'role', member: 1 } as const;
+  expect(why(cluster, role).join()).toMatch(/n1 has received 1 vote \(n1\).*Voters have cast 2 votes \(n1 and n\d\) for it/);
+  expect(why(cluster, role, 'zh').join()).toMatch(/n1 已收到 1 张选票（n1）.*已投给它的有 2 票/);
 });
 
 const valueIs = (key: string, value: string): Compare => ({ key, rangeEnd: '', result: 'equal', target: 'value', value });
@@ -219,7 +221,7 @@ it('explains the election timers, and not that the leader is down', () => {
     const reason = headlineOf(cluster).explanation.why;
     const first = reason.type === 'firstTimer' ? reason.member : undefined;
     const en = new RegExp(
-      `^Why does ${first} time out first\\?\n${first}’s election timer .* is due at .*the next is.*\n← User action`,
+      `^Why has no leader been elected yet\\?\n${first}’s election timer .* is due at .*the next is.*\n← User action`,
     );
     expectAnswer(cluster, { type: 'noLeader', stopped: expect.any(String) }, en, new RegExp(`${first} 的选举计时器.*其次是`));
     expect(headlineOf(cluster).answers).toHaveLength(1);
@@ -249,7 +251,7 @@ it('asks nothing about a crash that waits for Play, which the run cannot explain
   const explanation = explain(frame, { exampleCalls: 0 });
   expect(explanation.activity).toBeUndefined();
   expect(explanation).toMatchObject({ leaderStatus: { type: 'noLeader', stopped: 'n1' }, why: { type: 'firstTimer' } });
-  expect(headlineQuestions(frame, explanation, journal)).toEqual([]);
+  expect(headlineQuestion(frame, explanation, journal)).toBeUndefined();
 });
 
 it('asks about the change of the large line, and not about a leader that it does not name', () => {

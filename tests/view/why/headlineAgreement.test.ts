@@ -1,6 +1,6 @@
 /**
- * In seeded random situations, every question offered beside the headline has an answer that agrees with it and adds to it. For 180
- * runs:
+ * In seeded random situations, the headline's question concerns its large line, and the answer agrees with it and adds to it. For
+ * 180 runs:
  *
  *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
  *
@@ -9,10 +9,21 @@
 
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
-import { answerWhy, type Explanation, explain, headlineQuestions, type Reason, type WhyAnswer } from '../../../src/view/index.ts';
+import { ENGLISH, formatHeadline } from '../../../src/i18n/index.ts';
+import {
+  answerWhy,
+  type Explanation,
+  entryText,
+  explain,
+  type Frame,
+  headlineQuestion,
+  type Reason,
+  type WhyAnswer,
+  type WhySubject,
+} from '../../../src/view/index.ts';
 import { scaled, seedsOf } from '../../scale.ts';
 import { headlineText } from '../headlineText.ts';
-import { sourceOf } from './answerLines.ts';
+import { firstScreen, sourceOf } from './answerLines.ts';
 import { TEXTS } from './texts.ts';
 
 /** Reasons that only repeat the question, or the line below the headline. */
@@ -25,6 +36,24 @@ function isRepetition({ why }: Explanation, { question }: WhyAnswer, { type }: R
   return repeated[why.type] === type;
 }
 
+/** Whether the subject is the line's own request, entry or member. A line about the whole cluster names none. */
+function concernsLargeLine(frame: Frame, explanation: Explanation, subject: WhySubject): boolean {
+  const line = explanation.activity ?? explanation.leaderStatus;
+  const call = 'result' in line ? line.result.call : 'call' in line && line.call;
+  if (call)
+    return (
+      call ===
+      (subject.type === 'entry' ? entryText(frame.texts, subject.term, subject.index)?.call : 'call' in subject && subject.call)
+    );
+  if ('index' in subject) return 'index' in line ? subject.index === line.index : line.type === 'conflicts';
+  if (line.type.startsWith('watch')) return subject.type === 'watchEvent' || subject.type === 'lag';
+  if (!('member' in subject)) return ['noLeader', 'noLeaderYet', 'noElection', 'majorityLost'].includes(line.type);
+  if (line.type === 'twoLeaders') return frame.members[subject.member - 1]?.role === 'leader';
+  if (line.type === 'splitVote') return 'term' in subject && subject.term === line.term;
+  const { statement } = formatHeadline(ENGLISH, explanation);
+  return subject.type === 'alarm' ? line.type === 'alarm' : statement.includes(`n${subject.member}`);
+}
+
 function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
   const result = activity?.type === 'result' ? activity.result : undefined;
   const phase = activity?.type === 'command' ? activity.phase : undefined;
@@ -34,17 +63,18 @@ function questionAgrees({ leaderStatus, activity, why }: Explanation, { question
     case 'compare':
       return result?.type === 'txn' ? result.succeeded === question.holds : phase === 'answered';
     case 'entry':
-      if (phase === 'committed' || why.type === 'onMajority') return question.state === 'committed';
-      return why.type !== 'firstEntry' || question.state === 'uncommitted';
+      return (question.state === 'committed') === (activity?.type === 'tookEffect');
     case 'quorum':
       if (leaderStatus.type === 'twoLeaders' && leaderStatus.canCommit) return question.outcome !== 'reached';
       if ((why.type === 'noElection' && why.obstacle.type === 'tooFew') || why.type === 'hearsNoQuorum')
         return question.outcome === 'missing';
       return !['idle', 'faultTolerance'].includes(why.type) || question.outcome !== 'missing';
     case 'firstTimer':
-      return `n${question.member}` === ('member' in why ? why.member : 'next' in why ? why.next : 'first' in why && why.first);
+      return why.type !== 'firstTimer' || `n${question.member}` === why.member;
+    case 'campaign':
+      return (question.outcome === 'won') === (activity === undefined || activity.type === 'elected');
     case 'role':
-      return leaderStatus.type !== 'leads' || (question.role === 'StateLeader') === (`n${question.member}` === leaderStatus.leader);
+      return question.role === 'down';
     default:
       return true;
   }
@@ -78,7 +108,7 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
   if (answer === undefined || answer.statements.length === 0) return ['no answer'];
   const current = answer.statements.filter(({ asOf }) => asOf === undefined).map(({ reason }) => reason);
   const sentences = Object.values(TEXTS).flatMap((texts) => [
-    texts.question(answer.question),
+    ...firstScreen(answer, texts === TEXTS.zh ? 'zh' : 'en'),
     ...answer.statements.map(texts.explanation),
   ]);
   return [
@@ -92,18 +122,19 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
 it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const asked = new Set<string>();
-  // Seed 23 has a split vote that names no timer.
-  for (const seed of seedsOf(9, [23]))
+  // In seed 22 a member returns. Seed 23 has a split vote that names no timer.
+  for (const seed of seedsOf(9, [22, 23]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
       const explanation = explain(frame, { exampleCalls: 0 });
       const { now, journal } = run.kernel;
       const headline = headlineText(explanation);
-      for (const subject of headlineQuestions(frame, explanation, journal)) {
-        asked.add(subject.type);
-        for (const problem of problemsOf(explanation, answerWhy(sourceOf({ run }), now, subject, false)))
-          problems.push(`seed ${seed} at ${now}, “${headline}”, ${JSON.stringify(subject)}: ${problem}`);
-      }
+      const subject = headlineQuestion(frame, explanation, journal);
+      if (subject === undefined) continue;
+      asked.add(subject.type);
+      const found = problemsOf(explanation, answerWhy(sourceOf({ run }), now, subject, false));
+      if (!concernsLargeLine(frame, explanation, subject)) found.push('has another subject');
+      problems.push(...found.map((problem) => `seed ${seed} at ${now}, “${headline}”, ${JSON.stringify(subject)}: ${problem}`));
     }
   expect(problems).toEqual([]);
-  expect([...asked]).toEqual(expect.arrayContaining(['role', 'quorum', 'firstTimer', 'call', 'entry', 'faults']));
+  expect([...asked]).toEqual(expect.arrayContaining(['campaign', 'roleChange', 'quorum', 'firstTimer', 'call', 'response']));
 });

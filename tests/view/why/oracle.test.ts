@@ -135,12 +135,48 @@ function isObservable(reason: Reason, crowded: ReadonlySet<string>): boolean {
   return !crowded.has(`${member}:${reason.occurredAt}`);
 }
 
-function wordingProblems({ question, statements, chain }: WhyAnswer): string[] {
+function wordingProblems({ question, summary, statements, chain }: WhyAnswer): string[] {
   return Object.entries(TEXTS).flatMap(([language, texts]) =>
-    [texts.question(question), ...statements.map(texts.explanation), ...chain.map(({ reason }) => texts.summary(reason))].filter(
-      (text) => /undefined|NaN|\[object|\bn0\b| {2}/.test(text) || !(language === 'zh' ? /[。？]$/ : /[.?]$/).test(text),
-    ),
+    [
+      texts.question(question),
+      texts.answer(summary),
+      ...statements.map(texts.explanation),
+      ...chain.map(({ reason }) => texts.summary(reason)),
+    ].filter((text) => /undefined|NaN|\[object|\bn0\b| {2}/.test(text) || !(language === 'zh' ? /[。？]$/ : /[.?]$/).test(text)),
   );
+}
+
+/** Compares the evidence about an entry or an election with the members' own logs and votes. */
+function evidenceProblems(
+  { evidence }: WhyAnswer,
+  subject: WhySubject,
+  time: number,
+  runAt: (time: number) => InlineRun,
+): string[] {
+  const falseRows = <Row>(rows: readonly Row[], isTrue: (row: Row) => boolean) =>
+    rows.filter((row) => !isTrue(row)).map((row) => `false evidence ${JSON.stringify(row)}`);
+  if (evidence.type === 'ballots' && subject.type === 'role') {
+    const term = stateOf(runAt(time), subject.member)?.term;
+    return falseRows(evidence.rows, ({ member, vote }) => {
+      const state = stateOf(runAt(time), member);
+      return state === undefined || state.term !== term || (vote === subject.member) === (state.vote === subject.member);
+    });
+  }
+  if (subject.type !== 'entry') return [];
+  /** Undefined if the member is down, or has compacted the entry. */
+  function has(member: number, at: number): boolean | undefined {
+    const state = stateOf(runAt(at), member);
+    if (state === undefined || subject.type !== 'entry') return undefined;
+    const term = state.termAt(subject.index);
+    return !term && state.last.index >= subject.index ? undefined : term === subject.term;
+  }
+  if (evidence.type === 'replicas')
+    return falseRows(evidence.rows, ({ member, state }) => has(member, time) !== (state === 'missing'));
+  return falseRows(evidence.type === 'events' ? evidence.rows : [], ({ at, reason }) => {
+    if (reason.type === 'onDisks') return reason.stored.members.every((member) => has(member, at + 1) !== false);
+    if (reason.type === 'overwritten') return reason.members.every((member) => !has(member, at + 1));
+    return reason.type !== 'wonWithout' || !has(reason.leader, at + 1);
+  });
 }
 
 function problemsOf(seed: number, checked: Set<string>): string[] {
@@ -154,7 +190,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
     const answer = answerWhy(sourceOf(history), time, subject, true);
     const label = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
     if (answer === undefined || answer.statements.length === 0) return [`${label}: no answer`];
-    const problems = wordingProblems(answer);
+    const problems = [...wordingProblems(answer), ...evidenceProblems(answer, subject, time, runAt)];
     const root = (answer.chain.at(-1) ?? answer.statements[0])?.reason;
     if (root === undefined || !ROOTS.includes(kindOf(root))) problems.push(`the chain ends at ${root && kindOf(root)}`);
     const cited = [...answer.statements, ...answer.chain.slice(0, 3).map(({ reason }) => ({ reason, asOf: undefined }))];

@@ -5,36 +5,11 @@
  */
 import { expect, it } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
-import { MILLISECOND, type PresetLog, SECOND } from '../../../src/sim/index.ts';
-import {
-  act,
-  ask,
-  type Cluster,
-  createCluster,
-  createLedCluster,
-  healAll,
-  isolate,
-  leaderOf,
-  pass,
-  put,
-  watch,
-} from '../../sim/support.ts';
+import { MILLISECOND, SECOND } from '../../../src/sim/index.ts';
+import { act, ask, createCluster, createLedCluster, healAll, isolate, leaderOf, pass, put, watch } from '../../sim/support.ts';
 import { why } from './answerLines.ts';
+import { ledByN1, logOf, passUntil } from './clusters.ts';
 import { stateOf } from './memberStates.ts';
-
-const TIMEOUTS = { 1: [10], 2: [14], 3: [12], 4: [17], 5: [19] };
-
-function ledByN1(): Cluster {
-  return createLedCluster(5, { scenario: { electionTimeouts: TIMEOUTS } });
-}
-
-function logOf(terms: string, term: number, vote = 0): PresetLog {
-  return { terms: [...terms].map(Number), term, vote, commit: 1 };
-}
-
-function passUntil(cluster: Cluster, isReached: () => boolean): void {
-  for (let steps = 0; steps < 10_000 && !isReached(); steps++) pass(cluster, MILLISECOND);
-}
 
 it('an election after the leader has crashed', () => {
   const cluster = ledByN1();

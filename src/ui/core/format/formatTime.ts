@@ -1,5 +1,5 @@
 /** Formats virtual time and playback speed. */
-import { zeroPad } from '../../../base/index.ts';
+import { offsetText, zeroPad } from '../../../base/index.ts';
 
 /** Formats a virtual time in µs as mm:ss.mmm. Minutes continue past 59. */
 export function formatClock(time: number): string {
@@ -14,4 +14,10 @@ export function formatSpeed(factor: number): string {
   if (factor >= 1) return String(Math.round(factor));
   const slower = 1 / factor;
   return `1/${slower < 100 ? Math.round(slower) : Number(slower.toPrecision(2))}`;
+}
+
+/** A delay with its sign and at most three digits. It is empty below 1 ms. */
+export function formatDelay(delay: number): string {
+  const unit = delay < 1e6 ? 1e3 : delay < 1e8 ? 1e5 : 1e6;
+  return delay < 1e3 ? '' : offsetText(Math.round(delay / unit) * unit);
 }

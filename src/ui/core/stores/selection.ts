@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
-import type { EventRef } from '../../../view/index.ts';
+import type { EventRef, WhySubject } from '../../../view/index.ts';
 
 export type Selectable =
   | { readonly type: 'member'; readonly member: number }
@@ -19,8 +19,8 @@ export type Selectable =
   /** Both directions between two members, a < b. */
   | { readonly type: 'link'; readonly a: number; readonly b: number }
   | { readonly type: 'wall'; readonly wall: number }
-  /** Whatever the headline says at the playhead. */
-  | { readonly type: 'headline' };
+  /** A question, which is answered as of `askedAt` wherever the playhead goes. */
+  | { readonly type: 'question'; readonly subject: WhySubject; readonly askedAt: number };
 
 export interface Selection {
   /** Stays until something else is selected or Esc is pressed. */

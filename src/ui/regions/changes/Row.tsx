@@ -1,11 +1,12 @@
 /** The texts of one row in the list of changes: its actor or delay, its sentence, and its client. */
 import { memo } from 'react';
-import { deepEqual, offsetText } from '../../../base/index.ts';
+import { deepEqual } from '../../../base/index.ts';
 import { formatChangeRow } from '../../../i18n/index.ts';
 import type { ChangeRow } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { formatDelay } from '../../core/format/formatTime.ts';
 import { useRun } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
@@ -36,9 +37,7 @@ export const Row = memo(function Row({ row, previous, namesClients }: RowProps) 
   );
 }, deepEqual);
 
-/** The delay has at most three digits. It is empty for an action, for its direct effects, and before the first action. */
+/** The delay is empty for an action, for its direct effects, and before the first action. */
 function delayText(row: ChangeRow | undefined): string {
-  const delay = row?.type === 'change' ? (row.delay ?? 0) : 0;
-  const unit = delay < 1e6 ? 1e3 : delay < 1e8 ? 1e5 : 1e6;
-  return delay < 1e3 ? '' : offsetText(Math.round(delay / unit) * unit);
+  return formatDelay(row?.type === 'change' ? (row.delay ?? 0) : 0);
 }

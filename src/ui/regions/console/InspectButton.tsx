@@ -1,6 +1,7 @@
 /** Opens a request in the inspector. Its label is drawn by CSS, so that it is not part of copied console text. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useSettings } from '../../core/hooks.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { useRun, useSettings } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './InspectButton.module.css';
@@ -18,6 +19,8 @@ export function InspectButton({ call, command, showsWhy, isInLine = false }: Ins
   const messages = useMessages().console;
   const { inspect } = useApp();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
+  const run = useRun();
+  const { explanations } = useDisclosure();
   const drawn = useDrawn();
   if (!useHasInspector() || !drawn.panels || (isPresenting && isInLine)) return undefined;
   const label = showsWhy ? messages.why : messages.inspect;
@@ -31,7 +34,8 @@ export function InspectButton({ call, command, showsWhy, isInLine = false }: Ins
       aria-label={`${label} ${command}`}
       onClick={(event) => {
         event.stopPropagation(); // a click on the line would toggle the selection
-        inspect({ type: 'call', call });
+        const subject = { type: 'call', call } as const;
+        inspect(showsWhy && explanations ? { type: 'question', subject, askedAt: run.playhead() } : subject);
       }}
     />
   );

@@ -1,22 +1,25 @@
 /** The links and the note at the ends of the headline's lines. None acts on the cluster. */
 import { shallow } from 'zustand/vanilla/shallow';
+import { deepEqual } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
-import { describeAction, type Explanation, headlineQuestions, isDrawnAtOnce } from '../../../view/index.ts';
+import { describeAction, type Explanation, headlineQuestion, isDrawnAtOnce } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { showCallInStore } from '../../core/storeNavigation.ts';
 import styles from './Headline.module.css';
 
-/** Opens the inspector on the headline, if it has something to add. */
+/** Opens the inspector on the question about the large line, if that has one. */
 export function WhyButton({ explanation }: { readonly explanation: Explanation }) {
   const app = useApp();
   const messages = useMessages().panels;
   const run = useRun();
-  const hasQuestions = useFrame((frame) => headlineQuestions(frame, explanation, run.journal()).length > 0);
-  if (!useDisclosure().explanations || !hasQuestions) return undefined;
+  const subject = useFrame((frame) => headlineQuestion(frame, explanation, run.journal()), deepEqual);
+  if (!useDisclosure().explanations || subject === undefined) return undefined;
+  // During playback, the headline is that of the last published frame.
+  const ask = () => app.inspect({ type: 'question', subject, askedAt: run.timedFrame().time });
   return (
-    <button type="button" className={styles.link} title={messages.whyTitle} onClick={() => app.inspect({ type: 'headline' })}>
+    <button type="button" className={styles.link} title={messages.whyTitle} onClick={ask}>
       {messages.why}
     </button>
   );

@@ -87,11 +87,8 @@ it('shows a stale leader’s progress, and the action behind a cut link and a pa
   await shows('Direct effects');
 });
 
-it('opens a vote on the quorum card as its request, and the headline as the candidate', async () => {
+it('opens a vote on the quorum card as its request', async () => {
   const { run, select, shows } = await open('election');
-  select({ type: 'headline' });
-  await shows('Why is n4 a candidate?');
-  await shows('User action: n1 crashed.');
   select(await voteSubject(run, run.frame(), 2));
   await shows('n4 → n2');
   await shows('lastLogIndex');

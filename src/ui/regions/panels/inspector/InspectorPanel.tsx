@@ -13,18 +13,18 @@ import styles from './InspectorPanel.module.css';
 import { MemberView } from './member/MemberView.tsx';
 import { MessageView } from './message/MessageView.tsx';
 import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
-import { HeadlineView } from './overview/HeadlineView.tsx';
 import { Overview } from './overview/Overview.tsx';
 import { TitleSlot } from './parts/InspectorView.tsx';
 import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
+import { QuestionView } from './why/QuestionView.tsx';
 import { WhyBack } from './why/WhyBack.tsx';
 
 export function InspectorPanel() {
   const texts = useInspectorTexts();
   const { selection } = useApp();
   const { explanations } = useDisclosure();
-  const selected = useSelection(({ selected }) => (selected?.type === 'headline' && !explanations ? undefined : selected));
+  const selected = useSelection(({ selected }) => (selected?.type === 'question' && !explanations ? undefined : selected));
   const [announcement, setAnnouncement] = useState('');
   const [titleSlot, setTitleSlot] = useState<HTMLElement | null>(null);
   const heading = (
@@ -75,8 +75,8 @@ function viewOf(item: Selectable | undefined): ReactNode {
       return <RevisionView revision={item.revision} />;
     case 'link':
       return <LinkView a={item.a} b={item.b} />;
-    case 'headline':
-      return <HeadlineView />;
+    case 'question':
+      return <QuestionView subject={item.subject} askedAt={item.askedAt} />;
     case 'wall':
       return <WallView wall={item.wall} />;
     default:

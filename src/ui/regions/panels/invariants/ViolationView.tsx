@@ -98,6 +98,7 @@ function FactCard({ fact }: { readonly fact: Fact }) {
 }
 
 function subjectOf(fact: Fact): Selectable {
-  if (fact.type === 'response' || fact.type === 'acknowledged') return { type: 'call', call: fact.call };
+  if (fact.type === 'response' || fact.type === 'acknowledged')
+    return { type: 'question', subject: { type: 'response', call: fact.call }, askedAt: fact.time };
   return { type: 'event', ref: fact.event };
 }

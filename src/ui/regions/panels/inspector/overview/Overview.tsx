@@ -1,7 +1,9 @@
 /** The inspector while nothing is selected: says what can be clicked, and offers the same items as buttons. */
 
 import { useState } from 'react';
+import { deepEqual } from '../../../../../base/index.ts';
 import {
+  clusterQuestions,
   type Flight,
   formatCallFrame,
   isLinked,
@@ -12,6 +14,7 @@ import {
 } from '../../../../../view/index.ts';
 import { Button } from '../../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
+import { Disclosed } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { RoleGlyph, roleName } from '../../../console/endpoint/RoleGlyph.tsx';
@@ -23,6 +26,7 @@ import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
 import { useFollowCause } from '../why/useFollowCause.ts';
+import { WhyLink } from '../why/WhyLink.tsx';
 
 const MAX_MESSAGES = 8;
 const MAX_ITEMS = 4;
@@ -34,7 +38,10 @@ export function Overview() {
     <InspectorView title={texts.title}>
       <p>{texts.hint}</p>
       <Members />
-      <Elections />
+      <Disclosed reveals="explanations">
+        <Elections />
+      </Disclosed>
+      <Questions />
       <Faults />
       <OpenRequests />
       <Section title={texts.messages}>
@@ -71,7 +78,7 @@ function Members() {
   );
 }
 
-/** The latest elections that were won up to the playhead. Each link rewinds to the win, and shows the winner. */
+/** The latest elections that were won up to the playhead. */
 function Elections() {
   const texts = useInspectorTexts().overview;
   const nameOf = useMemberName();
@@ -86,11 +93,24 @@ function Elections() {
       <ul>
         {latest.map(({ member, term, from }) => (
           <li key={`${member} ${from}`}>
-            <LinkButton onClick={() => follow({ type: 'member', member }, from)}>{texts.election(nameOf(member), term)}</LinkButton>
+            <LinkButton onClick={() => follow({ type: 'question', subject: { type: 'campaign', member, term }, askedAt: time })}>
+              {texts.election(nameOf(member), term)}
+            </LinkButton>
           </li>
         ))}
       </ul>
     </Section>
+  );
+}
+
+function Questions() {
+  const subjects = useFrame(clusterQuestions, deepEqual);
+  return (
+    <div className={styles.links}>
+      {subjects.map((subject) => (
+        <WhyLink key={JSON.stringify(subject)} subject={subject} />
+      ))}
+    </div>
   );
 }
 

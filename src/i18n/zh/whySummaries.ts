@@ -1,0 +1,107 @@
+/** The Chinese sentences and table cells of an answer's summary and evidence. */
+import type { ReasonOf, SummaryReason } from '../../view/index.ts';
+import type { evidenceTexts as english } from '../en/whySummaries.ts';
+import { duration, type Sentences, type SentenceTable } from '../en/whyWording.ts';
+import { names, quorum } from './whyWording.ts';
+
+const FAILURES = { logBehind: '有节点因它的日志太旧而拒绝', leaderAlive: '有节点还在等原来的 Leader', tooFewVotes: '没拿到多数票' };
+
+const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
+  neverAnswered: ['etcd 在应用日志时才响应写入，而这条日志再也无法提交。', '客户端得不到通知，只能等到超时。'],
+  neverResent: ['节点无法知道转发出去的写入是否已进入 Leader 的日志。', '重发可能导致执行两次，所以 etcd 只让请求超时。'],
+  needsLeader: ['写入和线性一致读都需要 Leader，而只有多数派才能选出 Leader。', '节点会保留请求，直到得知 Leader 或请求超时。'],
+  readNeedsMajority: ['线性一致读要等多数派确认 Leader 的身份，因为可能已有新 Leader 接受了新的写入。'],
+  retriesEndpoints: ['客户端只连接指定给它的 endpoint，不管其他节点是否在运行。', '它会一直重试，直到超时。'],
+  pauseLooksSlow: ['暂停的进程不会断开连接，看起来只是很慢。', '请求会一直在那里排队。'],
+  countsAllVoters: ['多数派按全部投票节点计算，没有响应的也算在内。', '它们可能只是网络不通，而两组节点绝不能各自提交。'],
+  awaitsTimeout: [
+    '没有谁会通知节点“现在没有 Leader”，每个节点只能等自己的选举超时。',
+    '超时通常各不相同，先到期的节点就能抢先当选。',
+  ],
+  higherTermWins: [
+    '更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。',
+    '所以 Leader 一见到更高的任期就退为 Follower。',
+  ],
+};
+
+export const whySummaries: SentenceTable<SummaryReason> = {
+  majorityStored({ stored, isLasting }, w) {
+    const holders = names(stored.members, w);
+    if (stored.members.length === 1) return [`${holders} 已将它落盘；${holders} 是唯一的投票节点，自己就是多数派。`];
+    return [
+      `多数派（${holders}）已将它落盘。`,
+      isLasting ? '任意两个多数派必有交集，所以之后的每一任 Leader 都会有这条日志。' : '',
+    ];
+  },
+  lacksMajority: ({ stored }) => [
+    `日志要在多数派落盘后才能提交，而${quorum(stored)}。`,
+    '在此之前，没有这条日志的节点仍可能当选并覆盖它。',
+  ],
+  neverCommitted({ wasOnMajority, isOverwritten }) {
+    if (wasOnMajority) return ['它曾复制到多数派，但 Leader 只能靠数副本提交本任期的日志。', '所以没有它的节点仍能当选。'];
+    return [
+      '它从未复制到多数派，所以没有它的节点也能当选。',
+      isOverwritten ? 'Follower 会删除与 Leader 冲突的日志。' : '之后每一任 Leader 持有的，都是那个节点已提交的日志。',
+    ];
+  },
+  leaderAppended({ leader, index, holders }, w) {
+    const appended = `${w.name(leader)} 将它追加到索引 ${index}`;
+    if (holders === undefined) return [`${appended}。`];
+    return [`${appended}，${holders.length === 0 ? '没有节点' : `只有 ${names(holders, w)} `}落盘。`];
+  },
+  onDisks: ({ stored }, w) => [`${names(stored.members, w)} 已落盘；${quorum(stored)}。`],
+  leaderCommitted: ({ leader, index }, { name }) => [`${name(leader)} 收到足够的确认，提交了条目 ${index}。`],
+  wonWithout: ({ leader, term, committed }, { name }) => [
+    `没有它的 ${name(leader)} 在任期 ${term} 当选${committed === undefined ? '' : `，并提交了自己的条目 ${committed}`}。`,
+  ],
+  overwritten: ({ members, index, leader }, w) => [`${names(members, w)} 删除条目 ${index}，与 ${w.name(leader)} 的日志保持一致。`],
+  localRead: ({ member, applied }, { name }) => [
+    `${name(member)} 直接读取本地存储，没有询问其他节点。`,
+    `它当时应用到条目 ${applied}，所以结果不包含此后的写入。`,
+  ],
+  wonCampaign({ winner, start }, { name }) {
+    const who = name(winner);
+    const votes = `多数节点确认 ${who} 的日志不比自己的旧。`;
+    if (start === 'alone') return [`${who} 是唯一的投票节点，自己的一票就是多数。`];
+    if (typeof start === 'object')
+      return [`${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause]}。`, votes];
+    const starts = {
+      first: `${who} 最先超时`,
+      retry: `上一任期无人当选，之后 ${who} 最先超时`,
+      forced: `${who} 的选举超时被手动触发`,
+      transfer: `原 Leader 通知 ${who} 立即发起选举`,
+    };
+    return [`${starts[start]}，而且${votes}`];
+  },
+  votesSplit: ({ candidates }, w) => [
+    `${names(candidates, w)} 都在得知对手的新任期之前发起了选举。`,
+    '每个节点在一个任期里只有一票，而 Candidate 会投给自己。',
+  ],
+  unawareOfTerm: ({ member, term }, { name }) => [`${name(member)} 还不知道任期 ${term}，所以仍以 Leader 自居。`],
+  learnedLeader: ({ member, leader, term }, { name }) => [
+    '即使节点没有响应，Leader 也会一直向它发送心跳。',
+    `${name(member)} 没见过比 ${term} 更高的任期，所以一收到 ${name(leader)} 的消息就跟随它。`,
+  ],
+  principle: ({ name }) => PRINCIPLES[name],
+};
+
+export const evidenceTexts: typeof english = {
+  member: '节点',
+  entry: (index) => `条目 ${index}`,
+  obstacle: '障碍',
+  replicas: { stored: '已落盘', unacknowledged: '已落盘，确认未送达', inMemory: '只在内存中', missing: '没有' },
+  absences: (peer) => ({ down: '未运行', paused: '已暂停', cutOff: `与 ${peer} 不通` }),
+  timeoutLength: '选举超时',
+  timeLeft: '剩余时间',
+  timer: '计时器到期',
+  lastEntry: '最后一条日志',
+  vote: (isPreVote) => (isPreVote ? '预投票' : '投票'),
+  timeout: (time) => (time === 0 ? '手动触发' : `${duration(time)} 后`),
+  lag: (time) => (time === 0 ? '同时' : `${time > 0 ? '晚' : '早'} ${duration(Math.abs(time))}`),
+  leader: '原 Leader',
+  position: (index, term) => (index === 0 ? '空日志' : `${index}，任期 ${term}`),
+  forItself: '投给自己',
+  forMember: (name, isDecisive) => `投给 ${name}${isDecisive ? '，凑成多数' : ''}`,
+  refusals: { logBehind: '不投：自己的日志较新', leaderAlive: '不投：仍有 Leader', staleTerm: '不投：任期更高' },
+  noVote: '未收到请求',
+};

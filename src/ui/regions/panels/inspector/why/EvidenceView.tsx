@@ -1,0 +1,85 @@
+/** The evidence of an answer: a table, or events that move the playhead. */
+
+import type { ReactNode } from 'react';
+import { type EventRow, type Evidence, entryText } from '../../../../../view/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { formatDelay } from '../../../../core/format/formatTime.ts';
+import { useFrame, useRun, useTimedFrame } from '../../../../core/hooks.ts';
+import { termHue } from '../../../../core/theme/termHue.ts';
+import { cellText } from '../../../log/cellText.ts';
+import { Table } from '../parts/parts.tsx';
+import { useWhyTexts } from './useWhyTexts.ts';
+import styles from './Why.module.css';
+
+interface EvidenceProps {
+  readonly evidence: Evidence;
+  readonly onSeek: (time: number) => void;
+}
+
+export function EvidenceView({ evidence, onSeek }: EvidenceProps): ReactNode {
+  const texts = useWhyTexts();
+  if (evidence.rows.length === 0) return null;
+  if (evidence.type === 'events')
+    return (
+      <ol className={styles.events} aria-label={texts.labels.events}>
+        {evidence.rows.map((row, i) => (
+          <Event key={JSON.stringify(row)} row={row} previous={evidence.rows[i - 1]} onSeek={onSeek} />
+        ))}
+      </ol>
+    );
+  const { columns, rows } = texts.table(evidence);
+  return (
+    <Table columns={columns}>
+      {rows.map(([name, ...cells], at) => (
+        <tr key={name} className={evidence.type === 'ballots' && evidence.rows[at]?.isDecisive ? styles.decisive : undefined}>
+          <th scope="row">{name}</th>
+          {cells.map((cell, i) => (
+            <td key={columns[i + 1]}>{cell}</td>
+          ))}
+        </tr>
+      ))}
+    </Table>
+  );
+}
+
+interface EventProps extends Pick<EvidenceProps, 'onSeek'> {
+  readonly row: EventRow;
+  readonly previous: EventRow | undefined;
+}
+
+/** An action is labelled with its actor, and any other event with the time since the row above. */
+function Event({ row, previous, onSeek }: EventProps): ReactNode {
+  const texts = useWhyTexts();
+  const { actors } = useMessages().changes;
+  const run = useRun();
+  const isCurrent = useTimedFrame(({ time }) => time === row.at);
+  const action = row.reason.type === 'action' ? run.journal().findLast(({ at }) => at === row.at)?.action : undefined;
+  const actor = action && run.actorOf(action);
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.event}
+        title={texts.labels.goTo}
+        aria-current={isCurrent && 'time'}
+        onClick={() => onSeek(row.at)}
+      >
+        <small>{actor ? actors[actor] : previous && formatDelay(row.at - previous.at)}</small>{' '}
+        <span>
+          {texts.event(row)} {row.entry && <Entry {...row.entry} />}
+        </span>
+      </button>
+    </li>
+  );
+}
+
+function Entry({ term, index, isCommitted }: NonNullable<EventRow['entry']>): ReactNode {
+  const messages = useMessages();
+  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  if (text === undefined) return null;
+  return (
+    <span className={styles.entry} data-hue={termHue(term)} data-committed={isCommitted || undefined} translate="no">
+      <b>{term}</b> {cellText(messages, text, 12)}
+    </span>
+  );
+}

@@ -1,0 +1,70 @@
+/** The inspector's view of a question. It opens on the answer, which stays while the playhead moves through its evidence. */
+
+import type { ReactNode } from 'react';
+import type { WhySubject } from '../../../../../view/index.ts';
+import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
+import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
+import type { Selectable } from '../../../../core/stores/selection.ts';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { InspectorView } from '../parts/InspectorView.tsx';
+import { Pending } from '../parts/Pending.tsx';
+import { InspectLink, LinkButton } from '../parts/parts.tsx';
+import { AllCauses, OtherCandidates, RuleCitation } from './AllCauses.tsx';
+import { EvidenceView } from './EvidenceView.tsx';
+import { OptionEffects } from './OptionEffects.tsx';
+import { useAnswerAt } from './useAnswer.ts';
+import { useWhyTexts } from './useWhyTexts.ts';
+
+interface QuestionProps {
+  readonly subject: WhySubject;
+  readonly askedAt: number;
+}
+
+export function QuestionView({ subject, askedAt }: QuestionProps): ReactNode {
+  const texts = useWhyTexts();
+  const { labels } = texts;
+  const run = useRun();
+  const disclosedUntil = useDisclosedUntil();
+  // Another branch may end earlier.
+  const time = useTimedFrame(() => Math.min(askedAt, run.live(), disclosedUntil));
+  const hasMoved = useTimedFrame((frame) => frame.time !== time);
+  const answer = useAnswerAt(subject, time);
+  const clusterEffects = useHistoryQuery(String(time), (history) => history.query('optionEffects', time + 1));
+  if (!answer) return <Pending isMissing={answer === null} />;
+
+  const { summary, election } = answer;
+  const effects = [...answer.optionEffects, ...(clusterEffects ?? [])];
+  const item = itemOf(subject);
+  return (
+    <InspectorView
+      title={texts.question(answer.question)}
+      subtitle={hasMoved && <LinkButton onClick={() => run.seek(time)}>{labels.askedAt(formatClock(time))}</LinkButton>}
+      links={item && <InspectLink item={item}>{labels.items[item.type]}</InspectLink>}
+      folds={[
+        {
+          id: 'causes',
+          title: labels.allCauses,
+          content: (
+            <>
+              {election && <OtherCandidates election={election} time={time} />}
+              <AllCauses subject={subject} time={time} />
+            </>
+          ),
+        },
+        effects.length > 0 && { id: 'paper', title: labels.unlikePaper, content: <OptionEffects effects={effects} /> },
+      ]}
+      trailing={<RuleCitation rule={summary[0]?.rule} />}
+    >
+      <p data-why={subject.type}>{texts.answer(summary)}</p>
+      <EvidenceView evidence={answer.evidence} onSeek={run.seek} />
+    </InspectorView>
+  );
+}
+
+/** The entry, request or member that the question is about. */
+function itemOf(subject: WhySubject): Extract<Selectable, { type: 'entry' | 'call' | 'member' }> | undefined {
+  if ('index' in subject) return { type: 'entry', term: subject.term, index: subject.index };
+  if ('call' in subject) return { type: 'call', call: subject.call };
+  return 'member' in subject ? { type: 'member', member: subject.member } : undefined;
+}

@@ -1,0 +1,24 @@
+/** Queries the historian for the answer to a question. */
+import type { WhyAnswer, WhySubject } from '../../../../../view/index.ts';
+import { useDisclosure } from '../../../../core/disclosureContext.tsx';
+import { useRunState, useTimedFrame } from '../../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+
+/** Undefined while it loads, and null if the subject does not exist at that time. */
+export function useAnswerAt(subject: WhySubject, time: number, wholeChain = false): WhyAnswer | null | undefined {
+  return useHistoryQuery(
+    JSON.stringify([subject, time]),
+    async (run) => (await run.query('why', time + 1, subject, wholeChain)) ?? null,
+  );
+}
+
+/** Follows the playhead. The previous answer stays until the next one has arrived. Undefined while explanations are withheld. */
+export function useAnswer(subject: WhySubject): WhyAnswer | undefined {
+  const { explanations } = useDisclosure();
+  const isFixed = ['event', 'election', 'lease', 'watchEvent'].includes(subject.type);
+  const revision = useRunState((state) => (isFixed ? 0 : state.revision));
+  // Messages arrive without a discrete change of the frame.
+  const time = useTimedFrame((frame) => (subject.type === 'flight' || subject.type === 'call' ? frame.time : 0));
+  const answer = useHistoryQuery(JSON.stringify([subject, revision, time]), (run, now) => run.query('why', now, subject, false));
+  return explanations ? answer : undefined;
+}
