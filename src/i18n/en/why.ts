@@ -95,7 +95,7 @@ function question(query: WhyQuestion, { name }: Wording): string {
       return 'Why is no leader elected?';
     case 'noMajority':
       return 'Why is there no majority?';
-    case 'firstTimer':
+    case 'noLeader':
       return 'Why has no leader been elected yet?';
     case 'compare':
       return query.holds ? 'Why did the success branch run?' : 'Why did the compare fail?';

@@ -37,6 +37,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     'Nothing tells a member that there is no leader, so each waits for its own election timeout.',
     'The timeouts normally differ, so that one can win before the next starts.',
   ],
+  followsHeartbeat: [
+    'A leader keeps sending heartbeats, even to a member that does not respond.',
+    'A member follows any leader that it hears, unless it knows a later term.',
+  ],
   higherTermWins: [
     'A higher term shows that a newer election has begun, whose voters no longer accept the old leader.',
     'So a leader that sees one becomes a follower at once.',
@@ -66,7 +70,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
       'It never reached a majority, so a member without it could be elected.',
       isOverwritten
         ? 'A follower gives up entries that conflict with its leader’s.'
-        : 'Every later leader has that member’s committed entries instead.',
+        : 'That leader has committed a conflicting log, and a commit is final.',
     ];
   },
   leaderAppended({ leader, index, holders }, w) {
@@ -107,10 +111,6 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   ],
   unawareOfTerm: ({ member, term }, { name }) => [
     `${name(member)} still acts as a leader because it has not heard of term ${term}.`,
-  ],
-  learnedLeader: ({ member, leader, term }, { name }) => [
-    'A leader keeps sending heartbeats, even to a member that does not respond.',
-    `Once ${name(member)} heard from ${name(leader)}, it followed, because it knew no later term than ${term}.`,
   ],
   principle: ({ name }) => PRINCIPLES[name],
 };

@@ -85,7 +85,7 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return '为什么选不出 Leader？';
     case 'noMajority':
       return '为什么凑不成多数派？';
-    case 'firstTimer':
+    case 'noLeader':
       return '为什么还没选出 Leader？';
     case 'compare':
       return asked.holds ? '为什么走 success 分支？' : '比较条件为什么不成立？';

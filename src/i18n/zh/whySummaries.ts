@@ -18,6 +18,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     '没有谁会通知节点“现在没有 Leader”，每个节点只能等自己的选举超时。',
     '超时通常各不相同，先到期的节点就能抢先当选。',
   ],
+  followsHeartbeat: [
+    '即使节点没有响应，Leader 也会一直向它发送心跳。',
+    '只要没见过更高的任期，节点一收到 Leader 的消息就会跟随它。',
+  ],
   higherTermWins: [
     '更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。',
     '所以 Leader 一见到更高的任期就退为 Follower。',
@@ -41,7 +45,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     if (wasOnMajority) return ['它曾复制到多数派，但 Leader 只能靠数副本提交本任期的日志。', '所以没有它的节点仍能当选。'];
     return [
       '它从未复制到多数派，所以没有它的节点也能当选。',
-      isOverwritten ? 'Follower 会删除与 Leader 冲突的日志。' : '之后每一任 Leader 持有的，都是那个节点已提交的日志。',
+      isOverwritten ? 'Follower 会删除与 Leader 冲突的日志。' : '新 Leader 已提交了与它冲突的日志，而提交不可撤销。',
     ];
   },
   leaderAppended({ leader, index, holders }, w) {
@@ -78,10 +82,6 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     '每个节点在一个任期里只有一票，而 Candidate 会投给自己。',
   ],
   unawareOfTerm: ({ member, term }, { name }) => [`${name(member)} 还不知道任期 ${term}，所以仍以 Leader 自居。`],
-  learnedLeader: ({ member, leader, term }, { name }) => [
-    '即使节点没有响应，Leader 也会一直向它发送心跳。',
-    `${name(member)} 没见过比 ${term} 更高的任期，所以一收到 ${name(leader)} 的消息就跟随它。`,
-  ],
   principle: ({ name }) => PRINCIPLES[name],
 };
 

@@ -5,7 +5,7 @@ import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
 import type { WhyContext, WhySource } from './clusterState.ts';
-import { electionOf, explainElection, explainFirstTimer, explainNoElection, explainRole, explainTerm } from './election.ts';
+import { electionOf, explainElection, explainNoElection, explainNoLeader, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { type DatedReason, defaultEvidence, defaultSummary, withNetworkEffects } from './evidence.ts';
@@ -59,8 +59,8 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
       return explainTerm(context, subject.member);
     case 'election':
       return explainElection(context, subject.term, subject.other);
-    case 'firstTimer':
-      return explainFirstTimer(context);
+    case 'noLeader':
+      return explainNoLeader(context);
     case 'noElection':
       return explainNoElection(context);
     case 'quorum':

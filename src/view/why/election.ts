@@ -86,8 +86,23 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
 }
 
 /** Undefined if every voter gets heartbeats. */
-export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
+export function explainNoLeader(context: WhyContext): PartialAnswer | undefined {
+  const { source, log, time } = context;
   const cluster = clusterStateAt(source, time);
+  const [candidate] = [...cluster.members.values()]
+    .filter((state) => ['StateCandidate', 'StatePreCandidate'].includes(state.role))
+    .filter((state) => missingQuorum(cluster, state) === undefined)
+    .sort((a, b) => b.term - a.term || b.tally.granted.length - a.tally.granted.length);
+  const answer = candidate && explainRole(context, candidate.member);
+  if (candidate === undefined || answer === undefined) return explainTimers(cluster);
+  const { member } = candidate;
+  const term = candidate.term + (candidate.role === 'StatePreCandidate' ? 1 : 0);
+  const { evidence } = summarizeCampaign(context, log.eventsOfTerm(term, time, member), member, term);
+  return { ...answer, question: { type: 'noLeader', member }, summary: answer.reasons.slice(1, 2), evidence };
+}
+
+function explainTimers(cluster: ClusterState): PartialAnswer | undefined {
+  const { time } = cluster;
   const timers = expiringTimers(cluster.model.frame);
   const [first, second] = timers;
   if (first === undefined) return undefined;
@@ -101,7 +116,7 @@ export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer |
     return state ? { member: ordinal, timeout: state.electionTimeout * state.tick, left: Math.max(0, timerAt - time) } : [];
   });
   return {
-    question: { type: 'firstTimer', member },
+    question: { type: 'noLeader', member },
     summary,
     evidence: { type: 'timers', rows },
     reasons,

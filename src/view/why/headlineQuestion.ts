@@ -158,10 +158,7 @@ function quorum(leader: MemberFrame | undefined): Choice {
 }
 
 function timer(_: unknown, frame: Frame): Choice {
-  const hasCandidate = frame.members.some(
-    ({ health, role }) => health === 'up' && (role === 'candidate' || role === 'preCandidate'),
-  );
-  return !hasCandidate && firstTimer(frame) && { type: 'firstTimer' };
+  return firstTimer(frame) && { type: 'noLeader' };
 }
 
 function noElection(_: unknown, frame: Frame): Choice {

@@ -186,7 +186,6 @@ interface SummaryFacts {
   };
   votesSplit: { candidates: readonly number[] };
   unawareOfTerm: { member: number; term: number };
-  learnedLeader: { member: number; leader: number; term: number };
   principle: { name: Principle };
 }
 
@@ -200,6 +199,7 @@ export type Principle =
   | 'pauseLooksSlow'
   | 'countsAllVoters'
   | 'awaitsTimeout'
+  | 'followsHeartbeat'
   | 'higherTermWins';
 
 type CampaignFailure = 'logBehind' | 'leaderAlive' | 'tooFewVotes';

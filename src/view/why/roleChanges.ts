@@ -47,7 +47,7 @@ export function explainRoleChange(context: WhyContext, member: number, change: R
     return { ...answer, summary: [{ type: 'principle', name: 'higherTermWins' }], evidence };
   }
   if (change !== 'follows') return answer;
-  const summary: Reason[] = [{ type: 'learnedLeader', member, leader, term }];
+  const summary: Reason[] = [{ type: 'principle', name: 'followsHeartbeat' }];
   return { ...answer, summary, evidence: eventEvidence([rowOf(log, previous), ...rows]) };
 }
 

@@ -60,7 +60,6 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   wonCampaign: 'winElection',
   votesSplit: 'voteOnce',
   unawareOfTerm: 'higherTerm',
-  learnedLeader: 'leaderFound',
 };
 
 const PRINCIPLE_RULES: Readonly<Record<Principle, AnyRule | CitedTopic>> = {
@@ -70,6 +69,7 @@ const PRINCIPLE_RULES: Readonly<Record<Principle, AnyRule | CitedTopic>> = {
   readNeedsMajority: 'readIndex',
   retriesEndpoints: 'etcd',
   pauseLooksSlow: 'etcd',
+  followsHeartbeat: 'leaderFound',
   higherTermWins: 'higherTerm',
   countsAllVoters: 'majority',
   awaitsTimeout: 'followerTimeout',

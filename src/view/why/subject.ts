@@ -15,8 +15,8 @@ export type WhySubject =
   | { readonly type: 'campaign'; readonly member: number; readonly term?: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
-  /** Why the election timer that expires first does so. */
-  | { readonly type: 'firstTimer' }
+  /** Why no leader has been elected yet: the timers are running, or a candidate lacks votes. */
+  | { readonly type: 'noLeader' }
   /** Why the cluster elects no leader, and what helps. It exists while the frame has an `ElectionObstacle`. */
   | { readonly type: 'noElection' }
   /** Which voters the member reaches, and why not the others. */
@@ -55,7 +55,7 @@ export type WhyQuestion =
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
   /** 'outdated': it reaches a quorum only with voters of a later term. */
   | { readonly type: 'quorum'; readonly member: number; readonly outcome: 'reached' | 'missing' | 'outdated' }
-  | { readonly type: 'lag' | 'firstTimer'; readonly member: number }
+  | { readonly type: 'lag' | 'noLeader'; readonly member: number }
   | { readonly type: 'compare'; readonly holds: boolean }
   /** `write` names a put, delete or txn as the headline does. */
   | { readonly type: 'entry'; readonly state: EntryFate; readonly index: number; readonly write: string | undefined }

@@ -31,7 +31,14 @@ it('names the majority that stored a write, which excludes a member that is down
   expect(screen(cluster)).toBe('no question');
   ask(cluster, put('a', '1'), [3]);
   pass(cluster, SECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why did “put a 1” succeed?
+    A majority had stored it on disk: n1, n3 and n5. Any two majorities share a member, so every later leader will have it.
+    n1 appended it at index 2.
+    n1, n3 and n5 had it on disk; a quorum is 3 of 5.
+    n1 had enough acks, and committed entry 2.
+    n3 responded after it had applied entry 2."
+  `);
 });
 
 it('follows two writes in a minority until they are discarded', () => {
@@ -40,16 +47,57 @@ it('follows two writes in a minority until they are discarded', () => {
   pass(cluster, 100 * MILLISECOND);
   const call = ask(cluster, put('x', '2'), [1]);
   pass(cluster, 300 * MILLISECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why is “put x 2” waiting?
+    An entry is committed only once a quorum has stored it, and a quorum is 3 of 5. Until then, a member without it could be elected and overwrite it.
+    n1 | on disk |
+    n2 | on disk |
+    n3 | missing | cut off from n1
+    n4 | missing | cut off from n1
+    n5 | missing | cut off from n1"
+  `);
   ask(cluster, put('y', '3'), [1]);
   pass(cluster, 6 * SECOND);
-  expect(screen(cluster, { type: 'entry', term: 1, index: 3 })).toMatchInlineSnapshot();
-  expect(screen(cluster, { type: 'call', call })).toMatchInlineSnapshot();
-  expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toMatchInlineSnapshot();
+  expect(screen(cluster, { type: 'entry', term: 1, index: 3 })).toMatchInlineSnapshot(`
+    "Why can y = 3 never be committed?
+    It never reached a majority, so a member without it could be elected. That leader has committed a conflicting log, and a commit is final.
+    Partition: n1, n2 cut off from the others
+    n1 appended it at index 3; only n1 and n2 stored it.
+    n3 won term 2 without it, and committed its own entry 2."
+  `);
+  expect(screen(cluster, { type: 'call', call })).toMatchInlineSnapshot(`
+    "Why did “put x 2” time out?
+    etcd responds to a write when it applies its entry, and this entry can never be committed. Nothing tells the client, so it waits until its timeout.
+    Partition: n1, n2 cut off from the others
+    n1 appended it at index 2; only n1 and n2 stored it.
+    n3 won term 2 without it, and committed its own entry 2."
+  `);
+  expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toMatchInlineSnapshot(`
+    "Why did n1 step down?
+    n1 stepped down as the leader: in the last election timeout, CheckQuorum counted n1 and n2 as active, and a quorum is 3 of 5.
+    Partition: n1, n2 cut off from the others
+    n1 became a follower in term 1."
+  `);
   healAll(cluster);
   pass(cluster, SECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
-  expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why was x = 2 discarded?
+    It never reached a majority, so a member without it could be elected. A follower gives up entries that conflict with its leader’s.
+    Partition: n1, n2 cut off from the others
+    n1 appended it at index 2; only n1 and n2 stored it.
+    n3 won term 2 without it, and committed its own entry 2.
+    Healed n1, n2 ↔ n3, n4, n5
+    n1 and n2 deleted entry 2 to match n3’s log."
+  `);
+  expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
+    "x = 2 为什么被丢弃？
+    它从未复制到多数派，所以没有它的节点也能当选。Follower 会删除与 Leader 冲突的日志。
+    网络分区：n1、n2 与其他节点断开
+    n1 将它追加到索引 2，只有 n1、n2 落盘。
+    没有它的 n3 在任期 2 当选，并提交了自己的条目 2。
+    已修复 n1, n2 ↔ n3, n4, n5
+    n1、n2 删除条目 2，与 n3 的日志保持一致。"
+  `);
 });
 
 it('says why a read waits at a leader that is cut off', () => {
@@ -58,21 +106,54 @@ it('says why a read waits at a leader that is cut off', () => {
   pass(cluster, 100 * MILLISECOND);
   ask(cluster, get('a'), [1]);
   pass(cluster, 300 * MILLISECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why is “get a” waiting?
+    n1 reaches no other voter, but a quorum is 3 of 5. A linearizable read waits until a majority confirms the leader, because a newer leader may have newer writes.
+    Partition: n1 cut off from the others"
+  `);
 });
 
 it('follows an election from the timers to the old leader’s return', () => {
   const cluster = ledByN1();
   act(cluster, { type: 'crash', member: 1 });
   pass(cluster, 300 * MILLISECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why has no leader been elected yet?
+    Nothing tells a member that there is no leader, so each waits for its own election timeout. The timeouts normally differ, so that one can win before the next starts.
+    n3 | 1.2 s | 755 ms
+    n2 | 1.4 s | 973 ms
+    n4 | 1.7 s | 1.33 s
+    n5 | 1.9 s | 1.51 s"
+  `);
   passUntil(cluster, () => stateOf(cluster.run, 3)?.role === 'StateCandidate');
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why has no leader been elected yet?
+    n3 has received no votes, and a quorum is 3 of 5. Voters have cast 1 vote (n3) for it, but a vote counts only once it is on disk and has arrived.
+    n3 | after 1.2 s | 1, term 1 | for itself
+    n1 |  |  | down
+    n2 | 218 ms later | 1, term 1 | no request received
+    n4 | 573 ms later | 1, term 1 | no request received
+    n5 | 760 ms later | 1, term 1 | no request received"
+  `);
   pass(cluster, SECOND);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why did n3 win term 2?
+    n3 timed out first, and a majority found its log at least as up to date as theirs.
+    n3 | after 1.2 s | 1, term 1 | for itself
+    n1 |  |  | down
+    n2 | 218 ms later | 1, term 1 | for n3: made the majority
+    n4 | 573 ms later | 1, term 1 | for n3
+    n5 | 760 ms later | 1, term 1 | for n3"
+  `);
   act(cluster, { type: 'restart', member: 1 });
   passUntil(cluster, () => stateOf(cluster.run, 1)?.lead === 3);
-  expect(screen(cluster)).toMatchInlineSnapshot();
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why does n1 follow n3?
+    A leader keeps sending heartbeats, even to a member that does not respond. A member follows any leader that it hears, unless it knows a later term.
+    Starting n1
+    n1 started as a follower in term 1.
+    n1 received n3’s heartbeat."
+  `);
 });
 
 it.each([true, false])('does not say that the winner timed out first if the first candidate lost, with PreVote %s', (preVote) => {
@@ -100,9 +181,23 @@ it('Figure 8: says that a discarded entry was on a majority', () => {
   for (const member of [4, 5]) act(cluster, { type: 'crash', member });
   passUntil(cluster, () => leaderOf(cluster) === 1 && stateOf(cluster.run, 1)?.holders(2).length === 3);
   const entry = { type: 'entry', term: 2, index: 2 } as const;
-  expect(screen(cluster, entry)).toMatchInlineSnapshot();
+  expect(screen(cluster, entry)).toMatchInlineSnapshot(`
+    "Why is i2 = t2 not committed?
+    Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3.
+    n1 | on disk |
+    n2 | on disk |
+    n3 | on disk |
+    n4 | missing | down
+    n5 | missing | down"
+  `);
   isolate(cluster, [1]);
   for (const member of [4, 5]) act(cluster, { type: 'restart', member });
   pass(cluster, 5 * SECOND);
-  expect(screen(cluster, entry)).toMatchInlineSnapshot();
+  expect(screen(cluster, entry)).toMatchInlineSnapshot(`
+    "Why was i2 = t2 discarded?
+    A majority stored it, but counting replicas commits only an entry of the leader’s own term. So a member without it could still be elected.
+    n1, n2 and n3 had it on disk; a quorum is 3 of 5.
+    n5 won term 5 without it.
+    n2 and n3 deleted entry 2 to match n5’s log."
+  `);
 });

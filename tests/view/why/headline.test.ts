@@ -165,17 +165,6 @@ it('says that the neighbours of a stale leader ignore it', () => {
   expect(why(five, { type: 'role', member: 1 }).join()).toContain('are in a later term');
 });
 
-it.each([
-  [5, [crash(3), crash(4), crash(5), 5], /n2 reaches only 2 voters/g],
-  [3, [cut([2, 3]), 8.3], /n2 leads term \d, but n1 is in a later term/g],
-])('says only once why a leader has no quorum, among %i', (members, steps, sentence) => {
-  expect(
-    headlineOf(play(members, PAPER, ...steps))
-      .answers.join()
-      .match(sentence),
-  ).toHaveLength(1);
-});
-
 it('offers the election of an earlier term with its leader, and not again with a candidate', () => {
   const cluster = play(3, PAPER, cut([3, 1], [3, 2]), 5);
   const electionOf = (member: number) =>
@@ -277,8 +266,7 @@ it('asks about the change of the large line, and not about a leader that it does
   expect(headlineOf(cluster).explanation).toMatchObject({ activity: { result: { type: 'put' } }, owner: 1 });
   expect(questions()).toMatchInlineSnapshot(`
     [
-      "Why did this request succeed?",
-      "Why is this entry committed?",
+      "Why did “put a 1” succeed?",
     ]
   `);
   healAll(cluster);

@@ -54,7 +54,7 @@ function concernsLargeLine(frame: Frame, explanation: Explanation, subject: WhyS
   return subject.type === 'alarm' ? line.type === 'alarm' : statement.includes(`n${subject.member}`);
 }
 
-function questionAgrees({ leaderStatus, activity, why }: Explanation, { question }: WhyAnswer): boolean {
+function questionAgrees({ leaderStatus, activity, why }: Explanation, { question, evidence }: WhyAnswer): boolean {
   const result = activity?.type === 'result' ? activity.result : undefined;
   const phase = activity?.type === 'command' ? activity.phase : undefined;
   switch (question.type) {
@@ -69,8 +69,8 @@ function questionAgrees({ leaderStatus, activity, why }: Explanation, { question
       if ((why.type === 'noElection' && why.obstacle.type === 'tooFew') || why.type === 'hearsNoQuorum')
         return question.outcome === 'missing';
       return !['idle', 'faultTolerance'].includes(why.type) || question.outcome !== 'missing';
-    case 'firstTimer':
-      return why.type !== 'firstTimer' || `n${question.member}` === why.member;
+    case 'noLeader':
+      return why.type !== 'firstTimer' || evidence.type !== 'timers' || `n${question.member}` === why.member;
     case 'campaign':
       return (question.outcome === 'won') === (activity === undefined || activity.type === 'elected');
     case 'role':
@@ -112,7 +112,7 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
     ...answer.statements.map(texts.explanation),
   ]);
   return [
-    ...(answer.statements.every(({ reason }) => isRepetition(explanation, answer, reason)) ? ['adds nothing'] : []),
+    ...(answer.summary.every(({ reason }) => isRepetition(explanation, answer, reason)) ? ['adds nothing'] : []),
     ...(questionAgrees(explanation, answer) ? [] : [`asks ${JSON.stringify(answer.question)}`]),
     ...current.filter((reason) => !reasonAgrees(explanation, reason)).map((reason) => `says ${JSON.stringify(reason)}`),
     ...sentences.filter((sentence) => /undefined|NaN|\[object|\bn0\b/.test(sentence)),
@@ -136,5 +136,5 @@ it('answers each question about a headline, in agreement with it and with more t
       problems.push(...found.map((problem) => `seed ${seed} at ${now}, “${headline}”, ${JSON.stringify(subject)}: ${problem}`));
     }
   expect(problems).toEqual([]);
-  expect([...asked]).toEqual(expect.arrayContaining(['campaign', 'roleChange', 'quorum', 'firstTimer', 'call', 'response']));
+  expect([...asked]).toEqual(expect.arrayContaining(['campaign', 'roleChange', 'quorum', 'noLeader', 'call', 'response']));
 });

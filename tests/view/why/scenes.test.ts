@@ -89,19 +89,19 @@ it('a put in the minority waits, times out and is overwritten', () => {
   expect([...waiting, ...failed, why(cluster, { type: 'entry', term: 1, index: 2 })]).toMatchInlineSnapshot(`
     [
       [
-        "Why is this request waiting?",
+        "Why is “put color blue” waiting?",
         "Entry 2 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3, §5.4.2]",
         "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
         "← User action: Cut links.",
       ],
       [
-        "这个请求在等什么？",
+        "“put color blue”在等什么？",
         "条目 2 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3, §5.4.2]",
         "n1 只能连通 2 个投票节点（n1、n2），而多数派需要 5 个中的 3 个。 [Raft 论文 §2]",
         "← 用户操作：已切断链路。",
       ],
       [
-        "Why did this request time out?",
+        "Why did “put color blue” time out?",
         "The client had no response after 5 s and gave up. [etcd]",
         "The write is lost: its entry 2 of term 1 will never be committed, because an entry of term 2 is committed at that index. etcd does not tell the client this. [Raft §5.4]",
         "← User action: Cut links.",
@@ -113,7 +113,7 @@ it('a put in the minority waits, times out and is overwritten', () => {
         "← User action: Cut links.",
       ],
       [
-        "Why was this entry overwritten?",
+        "Why was color = blue discarded?",
         "n2 deleted entry 2: at index 2 it had term 1, which conflicts with the leader’s term 2 there. [Raft §5.3]",
         "← User action: Cut links.",
       ],
@@ -141,7 +141,7 @@ it('Figure 7: a longer log does not win', () => {
         "← The cluster started.",
       ],
       [
-        "Why was this entry overwritten?",
+        "Why was i5 = t2 discarded?",
         "n7 deleted entries 4–11: at index 4 it had term 2, which conflicts with the leader’s term 4 there. [Raft §5.3]",
         "← The cluster started.",
       ],
@@ -161,19 +161,19 @@ it('Figure 8: an entry on a majority is not committed', () => {
   expect([...onMajority, why(cluster, entry)]).toMatchInlineSnapshot(`
     [
       [
-        "Why is this entry not committed?",
+        "Why is i2 = t2 not committed?",
         "Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3. [Raft §5.3, §5.4.2]",
         "Entry 3 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3, §5.4.2]",
         "← The cluster started.",
       ],
       [
-        "这个条目为什么没有提交？",
+        "i2 = t2 为什么没有提交？",
         "条目 2 属于任期 2，而 n1 是任期 4 的 Leader。旧任期的条目即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的条目 3 一起提交。 [Raft 论文 §5.3, §5.4.2]",
         "条目 3 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3, §5.4.2]",
         "← 集群启动。",
       ],
       [
-        "Why is this entry committed?",
+        "Why is i2 = t2 committed?",
         "n1 committed up to entry 3: entry 3 is on a quorum (matchIndex n1:3 n2:3 n3:3 n4:0 n5:0; a quorum is 3 of 5), and is of currentTerm 4. [Raft §5.3, §5.4.2]",
         "Committing entry 3 commits every entry before it, including entry 2. An entry of the older term 2 can be committed only in this way. [Raft §5.3, §5.4.2]",
         "← The cluster started.",
