@@ -81,7 +81,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   onDisks: ({ stored }, w) => [`${names(stored.members, w)} had it on disk; ${quorum(stored)}.`],
   leaderCommitted: ({ leader, index }, { name }) => [`${name(leader)} had enough acks, and committed entry ${index}.`],
   wonWithout: ({ leader, term, committed }, { name }) => [
-    `${name(leader)} won term ${term} without it${committed === undefined ? '' : `, and committed its own entry ${committed}`}.`,
+    `${name(leader)} won term ${term} without it${committed === undefined ? '' : `, and committed entry ${committed}`}.`,
   ],
   overwritten: ({ members, index, leader }, w) => [`${names(members, w)} deleted entry ${index} to match ${w.name(leader)}’s log.`],
   localRead: ({ member, applied }, { name }) => [

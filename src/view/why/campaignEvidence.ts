@@ -38,7 +38,10 @@ export function summarizeCampaign(context: WhyContext, events: readonly CausalEv
   };
   const atRequest = clusterStateAt(source, Math.min(time, (candidacy ?? begin).at + 1));
   const decisive = win && decisiveVote(log, win);
-  const rows = votersOf(config, member).map((voter): BallotRow => {
+  // The votes that won come first, so that the decisive one stands at the majority's count.
+  const counted = win?.tally.granted.filter((voter) => voter !== decisive?.member) ?? [];
+  const voters = new Set([member, ...counted, decisive?.member ?? member, ...votersOf(config, member)]);
+  const rows = [...voters].map((voter): BallotRow => {
     const answer = answerOf(campaign, voter);
     // A single voter has appended its no-op entry by the end of the instant.
     const state = (voter === member ? cluster : atRequest).members.get(voter);

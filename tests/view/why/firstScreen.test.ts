@@ -63,14 +63,14 @@ it('follows two writes in a minority until they are discarded', () => {
     It never reached a majority, so a member without it could be elected. That leader has committed a conflicting log, and a commit is final.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 3; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed its own entry 2."
+    n3 won term 2 without it, and committed entry 2."
   `);
   expect(screen(cluster, { type: 'call', call })).toMatchInlineSnapshot(`
     "Why did “put x 2” time out?
     etcd responds to a write when it applies its entry, and this entry can never be committed. Nothing tells the client, so it waits until its timeout.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed its own entry 2."
+    n3 won term 2 without it, and committed entry 2."
   `);
   expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toMatchInlineSnapshot(`
     "Why did n1 step down?
@@ -85,7 +85,7 @@ it('follows two writes in a minority until they are discarded', () => {
     It never reached a majority, so a member without it could be elected. A follower gives up entries that conflict with its leader’s.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed its own entry 2.
+    n3 won term 2 without it, and committed entry 2.
     Healed n1, n2 ↔ n3, n4, n5
     n1 and n2 deleted entry 2 to match n3’s log."
   `);
@@ -140,10 +140,10 @@ it('follows an election from the timers to the old leader’s return', () => {
     "Why did n3 win term 2?
     n3 timed out first, and a majority found its log at least as up to date as theirs.
     n3 | after 1.2 s | 1, term 1 | for itself
-    n1 |  |  | down
+    n5 | 760 ms later | 1, term 1 | for n3
     n2 | 218 ms later | 1, term 1 | for n3: made the majority
-    n4 | 573 ms later | 1, term 1 | for n3
-    n5 | 760 ms later | 1, term 1 | for n3"
+    n1 |  |  | down
+    n4 | 573 ms later | 1, term 1 | for n3"
   `);
   act(cluster, { type: 'restart', member: 1 });
   passUntil(cluster, () => stateOf(cluster.run, 1)?.lead === 3);
