@@ -259,6 +259,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   const hasFact = isShort || hint.unreached !== undefined || (diagnosis?.request ?? diagnosis?.obstacle) !== undefined;
   // No member has read the request, and a serializable read would fare no better.
   const isUnread = hint.unreached !== undefined || ['stopped', 'paused', 'removed'].includes(diagnosis?.obstacle?.type ?? '');
+  const isStatedByCause = diagnosis?.obstacle?.type === 'election' && diagnosis.obstacle.isChange;
   const isWrite = request === 'put' || request === 'deleteRange';
   const fate = isWrite
     ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint)
@@ -269,7 +270,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
     hints,
     first,
     hasFact ? '' : hints.deadline(memberNames(endpoints), String(seconds)),
-    /^member(?!List)/.test(request) && !isUnread ? hints.changeIsWrite : '',
+    /^member(?!List)/.test(request) && !isUnread && !isStatedByCause ? hints.changeIsWrite : '',
     cause,
     last,
     request === 'range' && isOwnStore !== true && retry === undefined && !isUnread ? hints.afterRead : '',

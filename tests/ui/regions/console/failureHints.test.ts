@@ -1,10 +1,11 @@
-/** Hints for failed requests state the outcome of a write, using the frame at the playhead. The frames are built by hand. */
+/** Hints for failed requests state the outcome of a write, using the frame at the playhead. Most frames are built by hand. */
 import { expect, it } from 'vitest';
 import type { Hint } from '../../../../src/console/index.ts';
 import { diagnoseHint, isUnknownOutcomeHint, settledIndexOf, withSettledIndex } from '../../../../src/console/index.ts';
 import { ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
 import type { Frame } from '../../../../src/view/index.ts';
 import { callOf, changesOf, cutBetween, flightOf, frameOf, memberOf, quietFrame } from '../../../view/buildFrame.ts';
+import { openCluster } from '../headline/typedCluster.ts';
 
 /** A request, by default a put, that got no response from these members within 5 s. */
 function timeout(frame: Frame, endpoints: readonly string[], more: Partial<Extract<Hint, { code: 'deadline' }>> = {}): Hint {
@@ -106,4 +107,13 @@ it('a forwarded write is lost only once its message is lost or dropped', () => {
   expect(hintText('forwarded')).toMatch(/The outcome of the write was unknown at that point\.$/);
   expect(hintText('lost')).toMatch(/The write is lost and will never commit\.$/);
   expect(hintText('dropped')).toMatch(/The write is lost and will never commit\.$/);
+});
+
+it.each(['stop 3,4,5', 'isolate 1'])('says once that a change of members is a write, after "fault %s"', async (fault) => {
+  const { type, consoles } = openCluster(5);
+  await type(`fault ${fault}`);
+  await type('member remove 1', 6);
+  const lines = consoles.getState().tabs[0]?.session.lines ?? [];
+  const hints = lines.flatMap((line) => (line.kind === 'hint' ? format(line.hint) : []));
+  expect(hints.join().match(/is a write/g)).toHaveLength(1);
 });
