@@ -103,7 +103,7 @@ export {
   presentOrdinals,
   votersOf,
 } from './frame/membership.ts';
-export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
+export { describeMessageFault, rulesBetween, withNamedLinks } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';

@@ -87,7 +87,12 @@ it.each<[string, Fault[], string]>([
 it.each([
   ['1,2,3', 'on all links among n1, n2 and n3', ' n1、n2、n3 之间的全部链路上'],
   ['all', 'on all links', '全部链路上'],
-  ['1-2,3 2>3', 'on several links', '多条链路上'],
+  ['1-2,3 2>3', 'on n1 – n2, n3; n2 → n3', ' n1 – n2, n3; n2 → n3 上'],
+  ['1>3,4,5', 'on n1 → n3, n4, n5', ' n1 → n3, n4, n5 上'],
+  ['3,4>1', 'on n3, n4 → n1', ' n3, n4 → n1 上'],
+  ['1-2,3', 'on n1 – n2, n3', ' n1 – n2, n3 上'],
+  ['1-2 4-5', 'on n1 – n2; n4 – n5', ' n1 – n2; n4 – n5 上'],
+  ['1-2,3,4,5,6,7,8,9', 'on links of n1', ' n1 的链路上'],
   ['1-2', 'on n1–n2', ' n1–n2 上'],
 ])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {
   const description = describeFault({ type: 'hold', message: 'MsgApp', links: linksIn(links) ?? [] });
@@ -137,7 +142,7 @@ it('held appends stall a write until they are released, and the headline and Why
   pass(cluster, SECOND);
   expect(endOf(cluster, call)).toBeUndefined();
   expect(explain(viewOf(cluster).frame).why).toMatchObject({ type: 'faults', faults: [{ is: 'hold' }], isBlocking: true });
-  expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on links from n1.');
+  expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on n1 → n2, n3.');
   expect(activityAt(viewOf(cluster).index, cluster.run.kernel.now, { hidden: [] })?.to).toBeLessThan(
     cluster.run.kernel.now + SECOND,
   );

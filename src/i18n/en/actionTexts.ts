@@ -51,7 +51,7 @@ export function subjectOf({ is: _, members, ...rest }: ActionDescription, { memb
  */
 export function groupLinks(links: readonly (readonly [number, number])[], nameOf: Names['member']): readonly string[] {
   const twoWay = links.filter(([from, to]) => links.some(([a, b]) => a === to && b === from));
-  const [chosen, sign] = twoWay.length > 0 ? [twoWay, twoWay.length > 2 ? '↔' : '–'] : [links, '→'];
+  const [chosen, sign] = twoWay.length > 0 ? [twoWay, '–'] : [links, '→'];
   const members = [...new Set(chosen.flat())].sort();
   const targetsOf = (from: number) => members.filter((to) => chosen.some(([a, b]) => a === from && b === to));
   const [targets] = members.map(targetsOf).sort((a, b) => b.length - a.length);

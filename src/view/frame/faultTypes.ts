@@ -56,7 +56,7 @@ export interface ActionDescription {
     | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
-  /** Only the list of changes sets this, so that its rows can name every link. */
+  /** If this is set, the texts name every link. */
   readonly links?: Links | 'all';
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;

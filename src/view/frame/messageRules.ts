@@ -2,7 +2,12 @@
 import { hasLink, type Links, linksAmong, MAX_MEMBERS, type MessageFault, type MessageRule } from '../../sim/index.ts';
 import type { ActionDescription } from './faultTypes.ts';
 
-/** `members` are the ends of a single link, the one member that all links share, or a group with all its links; otherwise empty. */
+const PEER_COUNT = MAX_MEMBERS - 1;
+
+/**
+ * `members` are the ends of a single link, the one member that all links share, or a group with all its links; otherwise empty.
+ * `links` is set unless the members and the variant say exactly which links are meant.
+ */
 export function describeMessageFault(fault: MessageFault): ActionDescription {
   const scope = scopeOf(fault.links);
   if (fault.type === 'healMessages') return { is: 'heal', members: scope.members.length === 2 ? scope.members : [], text: '' };
@@ -13,7 +18,16 @@ export function describeMessageFault(fault: MessageFault): ActionDescription {
 
 /** Describes a rule that is in effect among these members. */
 export function describeActiveRule(rule: MessageRule, present: readonly number[]): ActionDescription {
-  return { ...describeMessageFault(rule), ...(covers(rule.links, present) && { members: [], variant: 'all' }) };
+  const { links, ...description } = describeMessageFault(rule);
+  if (covers(rule.links, present)) return { ...description, members: [], variant: 'all' };
+  return links === undefined ? description : withNamedLinks(description, rule.links, present);
+}
+
+/** Makes a fault's texts name its links among these members. An isolation is named by its member. */
+export function withNamedLinks(description: ActionDescription, links: Links, present: readonly number[]): ActionDescription {
+  return description.is === 'isolate' || links.length === 0
+    ? description
+    : { ...description, links: existingLinks(links, present) };
 }
 
 /** Removes the links of unused member slots from a fault's links, unless that would leave none. */
@@ -25,16 +39,19 @@ export function existingLinks(links: Links, present: readonly number[]): Links |
 const covers = (links: Links, group: readonly number[]) =>
   group.length > 2 && linksAmong(group).every((link) => hasLink(links, ...link));
 
-function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant'> {
+function scopeOf(links: Links): Pick<ActionDescription, 'members' | 'variant' | 'links'> {
   const [first, second] = links;
   if (first === undefined) return { members: [] };
   if (second === undefined) return { members: first, variant: 'oneWay' };
   const [from, to] = first;
   const group = [...new Set(links.flat())].sort();
   if (covers(links, group)) return { members: group.length === MAX_MEMBERS ? [] : group, variant: 'all' };
-  if (links.every((link) => link[0] === from)) return { members: [from], variant: 'outbound' };
-  if (links.every((link) => link[1] === to)) return { members: [to], variant: 'inbound' };
-  return { members: first.filter((end) => links.every((link) => link.includes(end))).sort() };
+  const unlessAll = (count: number) => (links.length === count ? {} : { links });
+  if (links.every((link) => link[0] === from)) return { members: [from], variant: 'outbound', ...unlessAll(PEER_COUNT) };
+  if (links.every((link) => link[1] === to)) return { members: [to], variant: 'inbound', ...unlessAll(PEER_COUNT) };
+  const members = first.filter((end) => links.every((link) => link.includes(end))).sort();
+  if (members.length === 2) return { members };
+  return members.length === 1 ? { members, ...unlessAll(2 * PEER_COUNT) } : { members, links };
 }
 
 /** The rules on either direction between two members. */

@@ -15,6 +15,7 @@ import {
   type ManualOperation,
   networkEffectOf,
   presentOrdinals,
+  withNamedLinks,
 } from '../../../view/index.ts';
 import { type Fault, type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
 import { isDrill } from './drill.ts';
@@ -72,7 +73,8 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
         return `${messages.console.alreadyStopped(nameOf(fault.member))}\n`;
       if (fault.type === 'restart' && running.includes(fault.member))
         return `${messages.console.alreadyRunning(nameOf(fault.member))}\n`;
-      const { done } = formatAction(messages, describeFault(fault), nameOf);
+      const description = withNamedLinks(describeFault(fault), 'links' in fault ? fault.links : [], presentOrdinals(frame));
+      const { done } = formatAction(messages, description, nameOf);
       return `${isHeld && !isDrawnAtOnce(fault) ? messages.chrome.onPlay(done) : done}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.

@@ -100,8 +100,8 @@ function mergeSimultaneous(events: readonly TimelineEvent[]): readonly TimelineE
 }
 
 /** Only one member can time out first. */
-function isMergeable({ is, members, variant }: ActionDescription): boolean {
-  return members.length === 1 && variant === undefined && is !== 'first';
+function isMergeable({ is, members, variant, links }: ActionDescription): boolean {
+  return members.length === 1 && variant === undefined && links === undefined && is !== 'first';
 }
 
 function kindOf({ fault, kind, text }: TimelineEvent): Marker['kind'] {

@@ -89,3 +89,9 @@ test('during the example write, the small line is about the leader', async () =>
   expect(smallLine().type).toBe('counting');
   expect(smallLine({ exampleCalls: 1_000 }).type).toBe('idle');
 });
+
+test.each(['hold MsgApp 1>3,4', 'slow 1>3,4 200ms'])('the console names the links of "fault %s"', async (line) => {
+  const { type, consoles } = openCluster(5);
+  await type(`fault ${line}`);
+  expect(consoles.getState().tabs[0]?.session.lines.at(-1)).toMatchObject({ text: expect.stringMatching(/ on n1 → n3, n4$/) });
+});
