@@ -24,7 +24,7 @@ import { lateAfter } from './frame/timing.ts';
 
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explain/explanation.ts';
 export type { RequestState } from './frame/callPhase.ts';
-export type { Writes } from './frame/changeTypes.ts';
+export type { NamedWrites } from './frame/changeTypes.ts';
 export type { SafetyBreach } from './frame/logTypes.ts';
 export type { VoteRejection } from './frame/missingVotes.ts';
 

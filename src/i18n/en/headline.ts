@@ -4,7 +4,7 @@
  */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { ClusterActivity, LeaderStatus, Writes } from '../../view/explainHeadline.ts';
+import type { ClusterActivity, LeaderStatus, NamedWrites } from '../../view/explainHeadline.ts';
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
@@ -48,7 +48,7 @@ function nameWrite(write: string): string {
   return write.startsWith('“') ? write : `write ${write}`;
 }
 
-function severalWrites(writes: Writes, fate: string, isRow: boolean): string {
+function severalWrites(writes: NamedWrites, fate: string, isRow: boolean): string {
   const { named, count, more } = namedWrites(writes, isRow);
   return `${counted(count)} ${fate}: ${list(more > 0 ? [...named, `${more} more`] : named)}.`;
 }
@@ -218,6 +218,10 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return news.cause && news.members.length === 1
         ? FAILED_STARTS[news.cause]({ name: list(news.members) })
         : `${list(news.members)} exited with an error.`;
+    case 'exitedRemoved':
+      return `${list(members)} learned that ${members.length === 1 ? 'it' : 'they'} had been removed, and exited.`;
+    case 'missedHeartbeats':
+      return `${list(members)} got no heartbeat from ${news.leader} in time, and asked to be elected.`;
     case 'leaseExpired':
       return `${news.count === 1 ? 'A lease' : `${counted(news.count)} leases`} expired${news.fastClock ? ` by ${news.fastClock}’s fast clock` : ''}, which ${describeChanges(news.changes)}.`;
     case 'autoCompacted':

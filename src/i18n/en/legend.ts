@@ -28,7 +28,7 @@ export const legend = {
       'Crashed or not started',
       'A dashed outline, with the term on its disk. The word above it is “down”, or the cause: shut down, wiped, exited, panicked, failed to start.',
     ),
-    removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
+    removed: row('Removed', 'A grey ring. It runs until it learns of its removal, and then exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),
     paused: row('Paused', 'Its process is suspended (SIGSTOP), and keeps its role and memory.'),
     slowDisk: row('Slow disk', 'Each fsync takes longer, and etcd sends no Raft messages meanwhile.'),

@@ -1,7 +1,7 @@
 /** The sentences of the headline's large line and of the list of changes, in Chinese. */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { LeaderStatus, Writes } from '../../view/explainHeadline.ts';
+import type { LeaderStatus, NamedWrites } from '../../view/explainHeadline.ts';
 import type { ClientName } from '../en/clientName.ts';
 import type { ActivityStyle, headline as english, HeadlineActivity } from '../en/headline.ts';
 import { namedWrites } from '../en/namedWrites.ts';
@@ -61,7 +61,7 @@ const CAMPAIGN_FAILURES = {
   noQuorum: '当时它连不上多数派',
 };
 
-function severalWrites(writes: Writes, fate: string, isRow: boolean): string {
+function severalWrites(writes: NamedWrites, fate: string, isRow: boolean): string {
   const { named, count, more } = namedWrites(writes, isRow);
   return `${count} 条${fate}：${list(named)}${more > 0 ? ' 等' : ''}。`;
 }
@@ -161,6 +161,10 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return news.cause && news.members.length === 1
         ? FAILED_STARTS[news.cause]({ name: list(news.members) })
         : `${list(news.members)} 报错退出。`;
+    case 'exitedRemoved':
+      return `${list(news.members)} 得知自己已被移出集群，于是退出了。`;
+    case 'missedHeartbeats':
+      return `${list(news.members)} 没有按时收到 Leader ${news.leader} 的心跳，于是开始竞选。`;
     case 'leaseExpired':
       return `${news.fastClock ? `按 ${news.fastClock} 偏快的时钟，` : ''}${news.count === 1 ? '' : `${news.count} 个`}租约过期，${describeChanges(news.changes)}。`;
     case 'autoCompacted':

@@ -1,6 +1,6 @@
 /** Appends to the list of changes. Since the latest action, a change takes the place of one that it repeats, extends or settles. */
 import { deepEqual } from '../../base/index.ts';
-import type { ActionChange, Change, ChangeData, Writes } from '../frame/changeTypes.ts';
+import type { ActionChange, Change, ChangeData, NamedWrites } from '../frame/changeTypes.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { RaftTiming } from '../frame/frame.ts';
 
@@ -88,7 +88,10 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
     case 'transfer':
       return later.type === 'transfer' || (later.type === 'elected' && later.from !== undefined);
     case 'starting':
-      return (later.type === 'follows' || later.type === 'exited') && earlier.members.some((name) => later.members.includes(name));
+      return (
+        (later.type === 'follows' || later.type === 'exited' || later.type === 'exitedRemoved') &&
+        earlier.members.some((name) => later.members.includes(name))
+      );
     case 'writeDiscarded':
       return later.type === 'writeLost' && callsOf(earlier).every((call) => callsOf(later).includes(call));
     case 'result':
@@ -101,7 +104,7 @@ function isSettledBy(earlier: Change, later: ChangeData): boolean {
   }
 }
 
-function callsOf({ call, later = [] }: Writes): readonly number[] {
+function callsOf({ call, later = [] }: NamedWrites): readonly number[] {
   return [call, ...later.map((each) => each.call)];
 }
 

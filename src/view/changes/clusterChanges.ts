@@ -20,7 +20,7 @@ import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, Vot
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
-import { existingLinks } from '../frame/messageRules.ts';
+import { withNamedLinks } from '../frame/messageRules.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { arrivedVoters } from './arrivedVotes.ts';
 import { withNetworkAction } from './networkChanges.ts';
@@ -161,14 +161,17 @@ function presenceChange(
   const leader = leaderWithQuorum(frame);
   const members = [member.name];
   const isOtherProcess = since !== old.since;
-  if (member.health !== 'up' && isOtherProcess && !['crash', 'shutdown', 'removed'].includes(member.ending ?? 'crash'))
+  const hasExited = member.health !== 'up' && isOtherProcess;
+  if (hasExited && member.ending === 'removed') return { type: 'exitedRemoved', members };
+  if (hasExited && !['crash', 'shutdown'].includes(member.ending ?? 'crash'))
     return member.health === 'threw'
       ? { type: 'threw', members }
       : { type: 'exited', members, cause: isFailedStart(member.ending) ? member.ending : undefined };
   if (presence === old.presence && (!isOtherProcess || presence === 'stopped')) return undefined;
   switch (presence) {
     case 'absent':
-      return undefined;
+      // A removed member runs until it learns of its removal.
+      return isOtherProcess && isActive(frame, member) && membershipStatusOf(member) === 'removed' && { type: 'starting', members };
     case 'returning':
       return isOtherProcess && { type: 'starting', members };
     case 'present':
@@ -289,8 +292,7 @@ function withEffect(change: ActionChange, before: ClusterFacts, frame: Frame): A
     const hasSameLinks = undo !== undefined && 'links' in undo && undo.links.every((link) => hasLink(links, ...link));
     return each.is === is && each.text === text && (`${each.members}` === `${members}` || (members.length === 0 && hasSameLinks));
   });
-  const namesLinks = is !== 'isolate' && links.length > 0;
-  const action = namesLinks ? { ...described, links: existingLinks(links, presentOrdinals(frame)) } : described;
+  const action = withNamedLinks(described, links, presentOrdinals(frame));
   const leads = members.length === 1 ? (before.members[(members[0] ?? 0) - 1]?.leads ?? 0) : 0;
   const isLeader = leads > 0 && before.members.every((other) => other.leads <= leads);
   return { ...change, action, isActive: isLasting, isLeader };

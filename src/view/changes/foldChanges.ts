@@ -35,6 +35,7 @@ import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
 import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } from './commandChanges.ts';
 import { addChange, type Instant } from './instant.ts';
+import { noteMissedHeartbeats } from './missedHeartbeats.ts';
 import { failedCampaigns, followCampaigns, stageCampaigns } from './stagedCampaigns.ts';
 import { applyEntries, replicaChanges, rewindReplicas, startLeaseTimer } from './storeChanges.ts';
 import { beginTransfer, endTransfer } from './transferChanges.ts';
@@ -50,6 +51,7 @@ export function beforeRow(fold: Fold, row: Row, context: FoldContext): void {
       const isElection = RoleRow.code(row) >= ROLE_CODE.StateCandidate || member?.role === 'leader' || member?.role === 'candidate';
       const isBack = state.cluster.members[row.a - 1]?.presence === 'returning' && RoleRow.leader(row) > 0;
       state.mayClusterDiffer ||= isElection || isBack;
+      if (member !== undefined) noteMissedHeartbeats(fold, member, row);
       if (RoleRow.code(row) === ROLE_CODE.StateLeader && fold.members.some(({ wasWiped }) => wasWiped)) keepHistory(fold);
       break;
     }

@@ -4,7 +4,7 @@ import { AppendRow, isWorkloadCall, type Row } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
 import type { OpenWrite } from '../fold/changeState.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
-import type { ChangeData, NamedWrite, WriteEntry, Writes } from '../frame/changeTypes.ts';
+import type { ChangeData, NamedWrite, NamedWrites, WriteEntry } from '../frame/changeTypes.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import { writeLabel } from '../frame/keyChanges.ts';
@@ -65,7 +65,7 @@ export function noteOverwrite(fold: Fold, member: FoldedMember, row: Row, contex
   addChange(fold, writes ? { type: 'writeDiscarded', ...overwrite, ...writes } : { type: 'replaces', ...overwrite });
 }
 
-function groupWrites<Write extends NamedWrite>([first, ...later]: readonly Write[]): (Write & Writes) | undefined {
+function groupWrites<Write extends NamedWrite>([first, ...later]: readonly Write[]): (Write & NamedWrites) | undefined {
   return first && later.length > 0 ? { ...first, later } : first;
 }
 

@@ -7,6 +7,7 @@ import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
 import { CLUSTER, tablesAt } from '../frame/tablesAt.ts';
+import { lateAfter } from '../frame/timing.ts';
 import { watchStateOf } from '../results/blockingResults.ts';
 import { resultOf } from '../results/selectResult.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
@@ -153,10 +154,19 @@ export function activityOf(frame: Frame, change: Exclude<Change, ActionChange>):
       return write && { type: 'lostWrite', write };
     }
     default: {
+      if (change.type === 'steppedDown' && isPartOfHandover(frame, change)) return undefined;
       const { id: _, at: __, ...activity } = change;
       return watchReplayOf(frame, change) ?? activity;
     }
   }
+}
+
+/** A leader's stepping down is news only if its handover fails, or if it hears of its successor's election late. */
+function isPartOfHandover(frame: Frame, { member, term, at }: Change & { readonly type: 'steppedDown' }): boolean {
+  const { transfer } = frame.clusterFacts;
+  if (transfer?.from === member && transfer.term + 1 === term) return true;
+  const election = frame.changeList.findLast((each) => each.type === 'elected' && each.from === member && each.term === term);
+  return election !== undefined && at - election.at <= lateAfter(frame.timing);
 }
 
 function frameAt(frame: Frame, { at: time, history }: Change): Frame {

@@ -65,6 +65,8 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', Chan
   transferFailed: { rank: 'member', isWithheld: false },
   joint: { rank: 'member', isWithheld: false },
   shuttingDown: { rank: 'member', isWithheld: false },
+  exitedRemoved: { rank: 'member', isWithheld: false },
+  missedHeartbeats: { rank: 'member', isWithheld: false },
   starting: { rank: 'member', isWithheld: false },
   follows: { rank: 'member', isWithheld: false },
   fallsBehind: { rank: 'member', isWithheld: false },

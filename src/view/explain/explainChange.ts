@@ -78,6 +78,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
     case 'newCluster':
     case 'autoCompacted':
     case 'exited':
+    case 'exitedRemoved':
     case 'threw':
     case 'dropped':
     case 'storedOn':
@@ -129,6 +130,8 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       return leader ? explainAbsent(frame, change.type) : mainCondition(situation);
     case 'cutOff':
       return leader ? explainCutOff(frame, leader) : mainCondition(situation);
+    case 'missedHeartbeats':
+      return change.leader === leader?.name ? { activity, why: explainElection(frame, named)?.why } : undefined;
     case 'fallsBehind':
       return leader && explainLag(frame, leader, named);
     case 'starting':

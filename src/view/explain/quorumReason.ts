@@ -17,6 +17,7 @@ const RELATED_REASONS: Readonly<Partial<Record<ClusterActivity['type'], Reasons>
   starting: TOLERANCE,
   follows: TOLERANCE,
   cutOff: [...TOLERANCE, 'faults'],
+  missedHeartbeats: ['faults'],
   blocked: ['waitsForSync'],
   majorityLost: ['noElection', 'hearsNoQuorum', 'waitsForSync', 'noHeartbeats', 'faults'],
   majorityBack: [...TOLERANCE, 'firstTimer', 'preVote', 'votes'],

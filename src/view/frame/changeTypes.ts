@@ -135,6 +135,10 @@ export type StatedChange =
   /** A `blocked` member waits for an fsync that outlasts an election timeout. A `starting` one has not heard from a leader yet. */
   | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' } & OfMembers)
   | ({ readonly type: 'exited'; readonly cause?: FailedStart | undefined } & OfMembers)
+  /** These members exited because they had been removed from the cluster. */
+  | ({ readonly type: 'exitedRemoved' } & OfMembers)
+  /** The election timers of these followers ran out, although they were linked to `leader`, which reached a majority. */
+  | ({ readonly type: 'missedHeartbeats'; readonly leader: string } & OfMembers)
   /** Messages of one type ('' for a peer call) to `members` were dropped. `others` counts the other messages dropped with them. */
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
   /**
@@ -158,9 +162,9 @@ export type StatedChange =
   | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)
   /** The overwritten entries included writes of commands. */
-  | ({ readonly type: 'writeDiscarded' } & Writes & Overwrite)
+  | ({ readonly type: 'writeDiscarded' } & NamedWrites & Overwrite)
   /** A later term committed entries without these writes. With `isHeld`, running members still had them. */
-  | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & Writes & WriteEntry)
+  | ({ readonly type: 'writeLost'; readonly isHeld: boolean } & NamedWrites & WriteEntry)
   /** The entry of a failed call was committed afterwards. */
   | ({ readonly type: 'tookEffect' } & WriteEntry)
   /** The member forced a new cluster, which lacks `lost` committed entries. */
@@ -217,7 +221,7 @@ export interface NamedWrite {
 }
 
 /** The first write, and the later ones that share its fate, if there are any. */
-export interface Writes extends NamedWrite {
+export interface NamedWrites extends NamedWrite {
   readonly later?: readonly NamedWrite[];
 }
 

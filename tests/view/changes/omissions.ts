@@ -18,7 +18,7 @@ export function* omissionsOf(instant: Instant): Generator<string> {
     if (isSame && old.leads && !now.leads && !has('steppedDown', name)) yield `steppedDown ${name}`;
     if (now.campaigns && now.term > old.term && !has('campaigned', name)) yield `campaigned ${name}`;
     if (!now.isListed || !old.isListed || instant.time === 0) continue;
-    if (old.isUp && !now.isUp && !has('stopped exited threw', name)) yield `stopped ${name}`;
+    if (old.isUp && !now.isUp && !has('stopped exited exitedRemoved threw', name)) yield `stopped ${name}`;
     if (!old.isUp && now.isUp && !has('starting follows cutOff elected blocked paused', name)) yield `starting ${name}`;
     if (isSame && now.isPaused && !old.isPaused && !has('paused', name)) yield `paused ${name}`;
     const isOverwritten = isSame && old.terms.some((term, i) => old.first + i >= now.first && termAt(now, old.first + i) !== term);

@@ -147,6 +147,18 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
           .find(isFailedStart),
     ),
   }),
+  exitedRemoved: each(
+    (now, _, { released }) =>
+      !now.isUp &&
+      released.rows.some((row) => row.kind === ROW_KIND.stop && row.a === now.ordinal && StopRow.reason(row) === 'removed'),
+  ),
+  missedHeartbeats(change, instant) {
+    const leader = memberIn(instant.before, change.leader);
+    return {
+      leader: leader?.leads === true,
+      members: everyNew(change, instant, (now, old) => old?.lead === leader?.id && now.lead !== leader?.id),
+    };
+  },
   cutOff: (change, instant) => ({
     members: everyNew(change, instant, (now) => now.isUp && !now.isPaused),
     lost: everyNew(change, instant, (now) => isCutOff(now.ordinal, change.lost, instant)),

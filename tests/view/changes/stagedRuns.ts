@@ -42,6 +42,11 @@ const EPISODES: Record<string, (leader: number, follower: number, other: number)
     [2, 'put k2 b --lease=LEASE', leader],
     3,
   ],
+  noHeartbeats: (leader, follower) => [
+    { type: 'drop', message: 'MsgHeartbeat', links: [[leader, follower]] },
+    2.2,
+    { type: 'release', message: 'MsgHeartbeat', links: [[leader, follower]] },
+  ],
   ignoredCampaign: (_, follower) => [{ type: 'electionTimeout', members: [follower] }],
   oldLog: (leader, member) => [
     isolate(member),

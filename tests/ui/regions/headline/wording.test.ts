@@ -137,6 +137,8 @@ test.each<Sentence>([
       later: [11, 12].map((call) => ({ call, write: 'y = 2' })),
     },
   ],
+  ['n4 learned that it had been removed, and exited.', { type: 'exitedRemoved', members: ['n4'] }],
+  ['n4 got no heartbeat from n3 in time, and asked to be elected.', { type: 'missedHeartbeats', members: ['n4'], leader: 'n3' }],
   ['The uncommitted write x = 1 was lost.', { type: 'writeLost', call: 10, write: 'x = 1', term: 1, index: 2, isHeld: false }],
   ['n1 forced a new cluster, which kept every committed entry.', { type: 'newCluster', member: 'n1', lost: 0 }],
   ['n5 is down.', { type: 'stopped', members: ['n5'] }],

@@ -1,6 +1,6 @@
 /**
- * Draws a member's role as a shape: a disc (leader), a ring (follower), a tinted disc in a split ring (candidate), dots (learner)
- * or dashes (down).
+ * Draws a member's role as a shape: a disc (leader), a ring (follower), a tinted disc in a split ring (candidate), dots (learner),
+ * a grey ring (removed, but running) or dashes (down).
  */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { polar } from '../geometry/primitives.ts';
@@ -23,8 +23,7 @@ export function MemberShape({ view, layout }: { readonly view: ShapeView; readon
       </>
     );
   }
-  if (view.membership === 'removed')
-    return <circle className={styles.stopped} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
+  if (view.membership === 'removed') return <circle className={styles.removed} r={middle} strokeWidth={ring} />;
   if (view.role === 'leader') return <circle className={styles.disc} r={middle} strokeWidth={ring} />;
   if (view.votes.length > 1) return <SplitRing view={view} layout={layout} />;
   if (view.membership !== 'learner') return <circle className={styles.ring} r={middle} strokeWidth={ring} />;
