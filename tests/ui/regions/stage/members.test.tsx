@@ -24,6 +24,7 @@ import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
 import { cardViews } from '../../stageCards.ts';
 import { createTestRoot } from '../../testRoot.ts';
+import { openCluster } from '../headline/typedCluster.ts';
 import { planAround } from './plans.ts';
 
 type Steps = readonly (readonly [number, Action])[];
@@ -219,4 +220,15 @@ it('counts every voter of a side for screen readers', () => {
   );
   expect(page.textContent).toContain('n1, n2, n3, n4; 4 voters, quorum is 3');
   expect(page.textContent).toContain('The network is split into two groups. n1, n2, n3 and n4 · n5.');
+});
+
+it('does not draw a removed member like a crashed one while it runs', async () => {
+  const { run, type, idOf } = openCluster(5);
+  for (const line of ['member list', 'fault isolate 4']) await type(line);
+  for (const line of [`member remove ${idOf('n4')}`, 'fault stop 5']) await type(line);
+  const [removed, crashed] = draw(run, layoutStage(5, { width: 740, height: 410 })).slice(3);
+  expect(removed?.textContent).toContain('removed');
+  // Only the dashed outline is thinner than the ring of a running member.
+  const widthOf = (member?: Element) => Number(member?.querySelector('circle[stroke-width]')?.getAttribute('stroke-width'));
+  expect(widthOf(removed)).toBeGreaterThan(widthOf(crashed));
 });
