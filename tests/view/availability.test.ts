@@ -304,7 +304,7 @@ it('does not say that the leader is confirming a read whose response may be on a
 it.each([
   ['drop MsgProp 1,2>3', 'on n1, n2 → n3'],
   ['drop MsgProp 3>1,2', 'on n3 → n1, n2'],
-  ['drop MsgProp 3', 'on n3 ↔ n1, n2'],
+  ['drop MsgProp 3', 'on n3 – n1, n2'],
 ])('names the direction of %s', (line, scope) => {
   const { fault, page } = cluster();
   fault(line);
