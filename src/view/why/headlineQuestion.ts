@@ -78,7 +78,7 @@ const ACTIVITY_QUESTIONS: QuestionTable<ClusterActivity> = {
   fallsBehind: ({ members }, frame) => lag(frame, named(frame, members[0])),
   stopped: exit,
   exited: exit,
-  exitedRemoved: exit,
+  exitedRemoved: 'none',
   threw: exit,
   caughtUp: 'none',
   starting: 'none',
