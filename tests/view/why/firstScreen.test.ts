@@ -86,7 +86,7 @@ it('follows two writes in a minority until they are discarded', () => {
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
     n3 won term 2 without it, and committed entry 2.
-    Healed n1, n2 ↔ n3, n4, n5
+    Healed n1, n2 – n3, n4, n5
     n1 and n2 deleted entry 2 to match n3’s log."
   `);
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
@@ -95,7 +95,7 @@ it('follows two writes in a minority until they are discarded', () => {
     网络分区：n1、n2 与其他节点断开
     n1 将它追加到索引 2，只有 n1、n2 落盘。
     没有它的 n3 在任期 2 当选，并提交了自己的条目 2。
-    已修复 n1, n2 ↔ n3, n4, n5
+    已修复 n1, n2 – n3, n4, n5
     n1、n2 删除条目 2，与 n3 的日志保持一致。"
   `);
 });
