@@ -134,6 +134,7 @@ export {
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
 export type { EntryTally, MajorityCounts, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
+export { type PhaseTimes, phaseTimesOf } from './phases/phaseTimes.ts';
 export { explainVisit, type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {
   DB_FILE,

@@ -95,7 +95,9 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     clicks: [page.locator('[data-link="3-5"]')],
     byKeyboard: () => fromOverview(button(/^n3 → n5 · AppendEntries/)),
     async expectAnswer() {
-      await expect(inspector.getByRole('heading', { name: 'AppendEntries (MsgApp)' })).toBeVisible();
+      await expect(inspector.getByRole('heading', { name: 'AppendEntries' })).toBeVisible();
+      await expect(inspector.getByText('leaderCommit')).toBeInViewport();
+      await press(page, button('etcd’s fields'));
       await expect(inspector.locator('[data-field="index"]')).toContainText(`prevLogIndexindex${last}`);
       await expect(inspector.locator('[data-field="entries"]')).toContainText('put size large');
       await expect(inspector.locator('[data-field="commit"]')).toBeInViewport();
@@ -132,8 +134,8 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     byKeyboard: () => fromOverview(button(/^n3\b(?! →)/).first()),
     async expectAnswer() {
       const row = (peer: number) => inspector.locator(`[data-peer="${peer}"] td`);
-      await expect(row(2)).toHaveText([`${stuck + 1}`, `${stuck}`, 'replicate', '0']);
-      await expect(row(5)).toHaveText([`${stuck + 1}`, `${stuck - 1}`, 'replicate', '1']);
+      await expect(row(2)).toHaveText([`${stuck + 1}`, `${stuck}`, 'every entry']);
+      await expect(row(5)).toHaveText([`${stuck + 1}`, `${stuck - 1}`, 'all but 1 entry']);
       await expect(row(1).first()).toBeInViewport();
     },
   });

@@ -1,5 +1,6 @@
 /** Messages of the inspector: its overview, and its views of a message, member, event, link, partition and revision. */
 import type { CausalEvent, EventFieldName, FieldMeaning } from '../../view/index.ts';
+import { entries } from './ruleUses.ts';
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>;
 
@@ -25,7 +26,7 @@ const meanings: Texts<FieldMeaning> = {
   snapshotTerm: 'that entry’s term',
 };
 
-const fields: Texts<EventFieldName | 'applied' | 'durable' | 'lastTerm' | 'firstIndex'> = {
+const fields: Texts<EventFieldName | 'durable' | 'lastTerm' | 'firstIndex'> = {
   request: 'Request',
   role: 'Role',
   term: 'Term',
@@ -51,7 +52,6 @@ const fields: Texts<EventFieldName | 'applied' | 'durable' | 'lastTerm' | 'first
   firstIndex: 'Compacted up to',
   durable: 'On disk up to',
   commit: 'Commit index',
-  applied: 'Applied index',
   revision: 'Revision',
   keys: 'Keys',
   lease: 'Lease',
@@ -119,7 +119,8 @@ export const inspector = {
     faults: 'Network faults',
   },
   message: {
-    fields: 'Fields',
+    fields: 'etcd’s fields',
+    delivery: 'Delivery',
     columns: ['Raft paper', 'etcd', 'Value'],
     meanings,
     notInPaper: 'not in Figure 2',
@@ -146,9 +147,9 @@ export const inspector = {
       snapshotReceived: 'Snapshot transfer confirmation',
     },
     otherName: 'Peer call',
-    title: (name: string, type: string) => `${name} (${type})`,
-    sent: (clock: string) => `sent ${clock}`,
-    status: { unsent: 'not sent yet', inFlight: 'in flight', held: 'held', lost: 'lost' },
+    sent: (clock: string) => `Its send time is ${clock}.`,
+    sentAndReceived: (clock: string, ms: string) => `It was sent at ${clock}, and received ${ms} ms later.`,
+    status: { unsent: 'not sent yet', inFlight: 'in flight', held: 'held', lost: 'lost', received: 'received' },
     held: 'It waits on the link until it is released, or the link is healed.',
     faults: {
       label: 'Faults for this message',
@@ -159,10 +160,14 @@ export const inspector = {
       duplicate: 'Duplicate',
       release: (type: string) => `Release all ${type}`,
       neverDuplicated: 'etcd would act on this message twice. It relies on TCP never to duplicate it.',
-      rewinds: 'These go back to when it was in flight, and start a branch.',
+      rewinds: 'Rewind and branch:',
     },
-    receivedAfter: (ms: string) => `received ${ms} ms later`,
-    outcome: (name: string) => `At ${name}`,
+    lost: (name: string) => `It was lost, so ${name} never handles it.`,
+    received: (name: string) => `${name} received it.`,
+    deleted: 'Deleted',
+    appended: 'Appended',
+    entries,
+    response: 'Its response',
     unsent: 'The playhead is before the time at which this message is sent.',
     goToSending: 'Go to its sending',
     inFlight: (name: string, clock: string) =>
@@ -181,9 +186,12 @@ export const inspector = {
     state: (name: string) => `${name}’s state on arrival → afterwards`,
   },
   member: {
-    summary: (role: string, term: number) => `${role} in term ${term}`,
-    down: (last: number) => `It is not running, so it has no Raft state in memory. Its log on disk ends at index ${last}.`,
-    state: 'Raft state',
+    summary: (role: string, term: number, isPaused: boolean) => `${role} in term ${term}${isPaused ? ', paused' : ''}`,
+    down: 'It is not running, so it has no Raft state in memory.',
+    onDisk: 'On its disk',
+    lastEntry: 'last entry',
+    position: (index: number, term: number) => `${index}, term ${term}`,
+    disk: 'Disk',
     timers: 'Timers',
     electionTimer: 'Election timer',
     heartbeat: 'Next heartbeat',
@@ -200,8 +208,14 @@ export const inspector = {
     expiresIn: (ms: string, timeout: string) => `expires in ${ms} ms (timeout ${timeout} ms)`,
     ago: (ms: string) => `${ms} ms ago`,
     paused: 'The process is paused, so its timers do not run.',
-    progress: 'Replication to each follower',
-    columns: ['Follower', 'nextIndex', 'matchIndex', 'State', 'In flight'],
+    progress: 'Replication',
+    columns: ['Follower', 'nextIndex', 'matchIndex', 'Has confirmed'],
+    confirmed: {
+      all: 'every entry',
+      nothing: 'no entry yet',
+      allBut: (count: number) => `all but ${count} ${count === 1 ? 'entry' : 'entries'}`,
+    },
+    stateColumns: ['Follower', 'State', 'In flight'],
     progressTerms: 'nextIndex is the next entry to send, and matchIndex the last one that the follower has confirmed.',
     progressStates:
       'probe: searches for where the logs match, one message at a time. replicate: sends without waiting; “in flight” counts those not yet confirmed. snapshot: the follower needs compacted entries.',
@@ -224,9 +238,9 @@ export const inspector = {
     goTo: 'Move the playhead here',
     details: 'Details',
     effects: 'Direct effects',
+    noEffects: 'No direct effect has been found so far.',
   },
   link: {
-    directions: 'Directions',
     cut: 'cut: messages are lost',
     open: 'connected',
     slow: (ms: string) => `connected, latency set to ${ms} ms`,

@@ -1,5 +1,6 @@
 /** Chinese messages of the inspector. */
 import type { inspector as english } from '../en/inspector.ts';
+import { entries } from './ruleUses.ts';
 
 export const inspector: typeof english = {
   none: '无',
@@ -29,7 +30,6 @@ export const inspector: typeof english = {
     firstIndex: '已压缩到',
     durable: '已落盘到',
     commit: 'commit index',
-    applied: 'applied index',
     revision: 'revision',
     keys: 'key',
     lease: '租约',
@@ -57,7 +57,8 @@ export const inspector: typeof english = {
     faults: '网络故障',
   },
   message: {
-    fields: '字段',
+    fields: 'etcd 字段',
+    delivery: '收发详情',
     columns: ['Raft 论文', 'etcd', '值'],
     meanings: {
       senderTerm: '发送方的任期',
@@ -103,9 +104,9 @@ export const inspector: typeof english = {
       snapshotReceived: '快照传输确认',
     },
     otherName: '节点间调用',
-    title: (name, type) => `${name}（${type}）`,
-    sent: (clock) => `发送时间 ${clock}`,
-    status: { unsent: '尚未发出', inFlight: '传输中', held: '被扣留', lost: '已丢失' },
+    sent: (clock) => `发送时间为 ${clock}。`,
+    sentAndReceived: (clock, ms) => `消息在 ${clock} 发出，${ms} ms 后收到。`,
+    status: { unsent: '尚未发出', inFlight: '传输中', held: '被扣留', lost: '已丢失', received: '已收到' },
     held: '消息停在链路上，放行或修复链路后才会继续传输。',
     faults: {
       label: '对这条消息注入故障',
@@ -116,10 +117,14 @@ export const inspector: typeof english = {
       duplicate: '重复',
       release: (type) => `放行所有 ${type}`,
       neverDuplicated: 'etcd 会把这条消息执行两次，它依靠 TCP 保证消息不重复。',
-      rewinds: '这些操作会回到消息传输途中，并新建分支。',
+      rewinds: '回退并新建分支：',
     },
-    receivedAfter: (ms) => `${ms} ms 后收到`,
-    outcome: (name) => `${name} 如何处理`,
+    lost: (name) => `消息已丢失，${name} 不会处理它。`,
+    received: (name) => `${name} 收到了这条消息。`,
+    deleted: '删除',
+    appended: '追加',
+    entries,
+    response: '查看响应',
     unsent: '当前时刻这条消息还没有发出。',
     goToSending: '跳到发出时',
     inFlight: (name, clock) => `如果途中不丢失，将在 ${clock} 到达。${name} 如何处理，取决于它那时的状态。`,
@@ -137,9 +142,12 @@ export const inspector: typeof english = {
     state: (name) => `${name} 的状态：到达时 → 处理后`,
   },
   member: {
-    summary: (role, term) => `${role}，任期 ${term}`,
-    down: (last) => `节点没有运行，内存中没有 Raft 状态。磁盘上的日志到索引 ${last}。`,
-    state: 'Raft 状态',
+    summary: (role, term, isPaused) => `${role}，任期 ${term}${isPaused ? '，已暂停' : ''}`,
+    down: '节点没有运行，内存中没有 Raft 状态。',
+    onDisk: '磁盘上的状态',
+    lastEntry: '最后的条目',
+    position: (index, term) => `${index}，任期 ${term}`,
+    disk: '磁盘',
     timers: '计时器',
     electionTimer: '选举计时器',
     heartbeat: '下次心跳',
@@ -156,8 +164,10 @@ export const inspector: typeof english = {
     expiresIn: (ms, timeout) => `${ms} ms 后超时（超时时间 ${timeout} ms）`,
     ago: (ms) => `${ms} ms 前`,
     paused: '进程已暂停，计时器不会走动。',
-    progress: '各 Follower 的复制进度',
-    columns: ['Follower', 'nextIndex', 'matchIndex', '状态', 'inflight'],
+    progress: '复制详情',
+    columns: ['Follower', 'nextIndex', 'matchIndex', '确认情况'],
+    confirmed: { all: '已全部确认', nothing: '尚无确认', allBut: (count) => `还差 ${count} 条` },
+    stateColumns: ['Follower', '状态', 'inflight'],
     progressTerms: 'nextIndex 是下一个要发送的条目，matchIndex 是 Follower 已确认的最后一条。',
     progressStates:
       'probe：每次只发一条消息，探测日志在哪里一致。replicate：不等确认连续发送，inflight 是其中尚未确认的消息数。snapshot：Follower 需要的日志已被压缩。',
@@ -213,9 +223,9 @@ export const inspector: typeof english = {
     goTo: '跳到这一时刻',
     details: '详情',
     effects: '直接引发的事件',
+    noEffects: '目前没有发现它直接引发的事件。',
   },
   link: {
-    directions: '两个方向',
     cut: '已断开，消息会丢失',
     open: '连通',
     slow: (ms) => `连通，延迟设为 ${ms} ms`,

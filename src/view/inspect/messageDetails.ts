@@ -1,8 +1,8 @@
 /** Reduces a message and its fate to what the inspector shows at a given time. Later events are not revealed. */
+
 import type { MemberId, MessageType } from '../../engine/raft/index.ts';
-import type { EventLog, EventOf, MessageTransit, RaftState, SimTime } from '../../sim/index.ts';
-import type { RuleUse } from '../rules/decision.ts';
-import { decisionOf } from '../rules/decisionOf.ts';
+import type { EventLog, EventOf, MessageTransit, SimTime } from '../../sim/index.ts';
+import { type Handling, handlingOf } from './handling.ts';
 import { isTermNotice, type MessageField, messageFields, unusedFields } from './messageFields.ts';
 
 /** Enough to name a message and to select it. */
@@ -17,15 +17,7 @@ export interface MessageName {
   readonly isRejection: boolean | undefined;
 }
 
-interface Handling {
-  /** The rules that decided, and the checks whose numbers matter even if they only passed. */
-  readonly uses: readonly RuleUse[];
-  readonly hasThrown: boolean;
-  readonly before: RaftState;
-  readonly after: RaftState;
-}
-
-export type MessageFate =
+type MessageFate =
   | { readonly type: 'unsent' }
   /** It may also have arrived at a paused member, which has not read it. */
   | { readonly type: 'inFlight'; readonly arrivesAt: SimTime }
@@ -46,8 +38,6 @@ export interface MessageDetails extends MessageName {
   readonly fields: readonly MessageField[];
   readonly unusedFields: readonly string[];
   readonly fate: MessageFate;
-  /** A user's fault has made it, or changed its arrival. */
-  readonly hasFault: boolean;
   /** When it was sent; if it was held, when it was released. */
   readonly departedAt: SimTime;
   /** The same broadcast's messages to other members. */
@@ -63,10 +53,8 @@ export function messageDetails(
 ): MessageDetails {
   const sent = flight.message;
   const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
-  const hasFault = (sent.kind === 'message' && sent.isCopy === true) || flight.faults.some(({ at }) => at < time);
   return {
     ...nameOf(sent),
-    hasFault,
     departedAt: flight.faults.findLast(({ effect, at }) => effect === 'released' && at < time)?.at ?? sent.at,
     otherCopies: otherCopiesOf(nameOf(sent), log),
     fields,
@@ -98,12 +86,6 @@ function fateOf({ message, receive, loss, faults, replies }: MessageTransit, tim
     replies: replies.map(nameOf),
     unsentReplies: isRaft ? Math.max(0, receive.replies.length - replies.length) : 0,
   };
-}
-
-function handlingOf(receive: EventOf<'receive'>): Handling {
-  const isShown = ({ rule, outcome }: RuleUse) => outcome === 'decided' || rule === 'appendPrev' || rule === 'leaderCommit';
-  const { check, before, after } = receive;
-  return { uses: decisionOf(receive)?.uses.filter(isShown) ?? [], hasThrown: check.type === 'threw', before, after };
 }
 
 function nameOf({ flight, at, from, to, message }: MessageTransit['message']): MessageName {

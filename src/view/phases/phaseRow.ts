@@ -62,7 +62,7 @@ export function awaitedElectionRow({ timing }: Frame): PhaseRowData {
 }
 
 /** Leaves out the phases that the operation has skipped. */
-function phasesOf(frame: Frame, operation: TrackedOperation): readonly RowPhase[] {
+export function phasesOf(frame: Frame, operation: TrackedOperation): readonly RowPhase[] {
   const latest = frame.phaseTable.get(operation.id) ?? operation;
   const { starts } = latest;
   const isElection = latest.type === 'election';

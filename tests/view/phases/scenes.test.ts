@@ -10,7 +10,7 @@ import {
   SECOND,
 } from '../../../src/sim/index.ts';
 import { memberOf } from '../../../src/sim/kernel/state.ts';
-import { type Frame, phaseRowOf } from '../../../src/view/index.ts';
+import { type Frame, phaseRowOf, phaseTimesOf } from '../../../src/view/index.ts';
 import { askAt, observe, putAt } from '../observedRun.ts';
 
 function describeRow(frame: Frame): string {
@@ -150,4 +150,16 @@ test('only the first acknowledgements of an entry are loud', () => {
   expect(acks()).toEqual([false, false]);
   play(22);
   expect(new Set(acks())).toEqual(new Set([true]));
+});
+
+test('the times of a request’s phases add up, stop at the playhead, and outlast later requests', () => {
+  const { run, play, frame } = open(3);
+  const begunAt = run.kernel.now;
+  const timesUntil = (call: number, end: number) => phaseTimesOf(frame(), call, end)?.phases.map(({ duration }) => duration) ?? [];
+  play(60, putAt(2, 1, 'a', '1'), putAt(1, 2, 'b', '1'));
+  expect(timesUntil(1, begunAt + 15_000)).toEqual([11_000, 4_000, undefined, undefined]);
+  expect(timesUntil(2, begunAt + 15_000)).toEqual([15_000, undefined, undefined]);
+  const end = frame().calls.find(({ id }) => id === 1)?.endedAt ?? 0;
+  for (let call = 3; call < 15; call++) play(40, putAt(1, call, 'c', '1'));
+  expect(timesUntil(1, end).reduce((sum = 0, duration = 0) => sum + duration)).toBe(end - begunAt);
 });

@@ -7,7 +7,7 @@ import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
-import { Txn } from '../../regions/panels/inspector/txn/TxnSection.tsx';
+import { Txn } from '../../regions/panels/inspector/txn/Txn.tsx';
 import shared from './Exhibit.module.css';
 import { bookingOf, FREE_SEAT, SEAT_KEY } from './seatBooking.ts';
 import styles from './Transaction.module.css';

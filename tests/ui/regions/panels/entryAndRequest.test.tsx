@@ -41,12 +41,20 @@ it('leads from a cell to the entry that it replaced, its request and the event o
   );
   await click('td[data-member="1"][data-term="3"][data-kind="noop"]');
   expect(app.arrangement.getState().panels).toEqual(['inspector']);
-  await click('dd button', 'Term 2: put color red');
+  await click('button', 'Term 2: put color red');
   await click('[data-entry-state="overwritten"]');
   expect(page.querySelectorAll('[data-holding="other"]')).toHaveLength(5);
+  await click('button', 'Content');
   await click('dd button', 'put color red');
   await click('[data-request-state="waiting"]');
+  expect([...page.querySelectorAll('[data-inspected] tbody th')].map((cell) => cell.textContent.trim())).toEqual([
+    'Replicate not finished',
+    'Committed',
+    'Apply and reply',
+  ]);
+  await click('button', 'Formats');
   expect(page.querySelector('[data-form="etcdctl"]')?.textContent).toBe('etcdctl --endpoints=http://n1:2379 put color red');
+  await click('button', 'Steps');
   await click('[data-part="client"] button');
   expect(run.playhead()).toBe(2_301_000);
 });

@@ -29,6 +29,7 @@ async function open(scene: Scene) {
   const shows = (text: string) =>
     vi.waitFor(() => expect(page.textContent).toContain(text), { timeout: WAIT_TIMEOUT_MS, interval: 20 });
   return {
+    app,
     run,
     shows,
     select: (item: Selectable | undefined) => app.selection.getState().select(item),
@@ -56,16 +57,21 @@ it('shows a message by both sets of names, and its handling only once the playhe
   const { run, select, shows, cells, click, text } = await open('open');
   const { highestCommitIndex, time } = run.frame();
   select(flightItem(run, ({ kind, to }) => kind === 'append' && to === 2));
-  await shows('AppendEntries (MsgApp)');
+  await shows(`prevLogIndex${highestCommitIndex}`);
+  await click('etcd’s fields');
+  await shows('MsgApp');
   expect(cells('[data-field="index"]')).toEqual(['prevLogIndex', 'index', `${highestCommitIndex} the entry before the new ones`]);
   await click('Go to its arrival');
   await shows(`n2 accepted the AppendEntries: its entry ${highestCommitIndex} has term 2`);
-  expect(text()).toContain(`Last index${highestCommitIndex} → ${highestCommitIndex + 1}`);
+  expect(text()).toContain(`Appendedentry ${highestCommitIndex + 1}`);
+  expect(text()).not.toMatch(/Last index|Voted for/);
+  await click('Delivery');
+  await shows(`Last index${highestCommitIndex} → ${highestCommitIndex + 1}`);
   await run.advanceTo(time + 100_000);
   await click('AppendEntries response to n1');
-  await shows('AppendEntries response (MsgAppResp)');
+  await shows('successtrue');
   await click('Back');
-  await shows('AppendEntries (MsgApp)');
+  await shows('AppendEntries n1 → n2');
   run.seek(time);
   await shows('· in flight');
   expect(text()).not.toContain('accepted');
@@ -75,9 +81,11 @@ it('shows a stale leader’s progress, and the action behind a cut link and a pa
   const { run, select, shows, cells, click } = await open('partition');
   const { highestCommitIndex } = run.frame();
   select({ type: 'member', member: 1 });
-  await shows('Replication to each follower');
-  expect(cells('[data-peer="2"]')).toEqual(['n2', `${highestCommitIndex + 1}`, `${highestCommitIndex}`, 'replicate', '0']);
-  expect(cells('[data-peer="3"]')).toEqual(['n3', `${highestCommitIndex + 1}`, `${highestCommitIndex - 1}`, 'replicate', '1']);
+  await shows('matchIndex');
+  expect(cells('[data-peer="2"]')).toEqual(['n2', `${highestCommitIndex + 1}`, `${highestCommitIndex}`, 'every entry']);
+  expect(cells('[data-peer="3"]')).toEqual(['n3', `${highestCommitIndex + 1}`, `${highestCommitIndex - 1}`, 'all but 1 entry']);
+  await click('Replication');
+  await shows('n2replicate0n3replicate1');
   select({ type: 'link', a: 1, b: 3 });
   await shows('Why is this link cut?');
   await click('Partition of');
@@ -99,22 +107,42 @@ it('gives the decision on a received vote request once, and says why the request
   select(await voteSubject(run, run.frame(), 2));
   await run.advanceTo(run.live() + 100_000);
   await shows('n2 granted n4 its vote');
-  await shows('n4 became a candidate');
+  await click('Delivery');
+  await shows('RequestVote response to n4');
   expect(text()?.match(/n2 granted n4 its vote/g)).toHaveLength(1);
-  await click('RequestVote response to n4');
-  await shows('(MsgVoteResp)');
+  await click('Why');
+  await shows('n4 became a candidate');
+  await click('Back');
+  await click('Its response');
+  await shows('voteGrantedtrue');
+  await click('Why');
   await shows('n2 granted n4 its vote');
 });
 
+it('opens a member on its state, with one fold at a time while docked and all folds while maximized', async () => {
+  const { app, shows, click, text } = await open('open');
+  app.inspect({ type: 'member', member: 1 });
+  await shows('currentTerm2votedForn1');
+  expect(text()).not.toMatch(/On disk up to|Next heartbeat|PreVote/);
+  await click('Disk');
+  await shows('On disk up to');
+  await click('Timers');
+  await shows('Next heartbeat');
+  expect(text()).not.toContain('On disk up to');
+  app.arrangement.dispatch({ type: 'toggleMaximized', region: 'panel' });
+  await shows('On disk up to');
+  expect(text()).toMatch(/In flight.*Next heartbeat/);
+});
+
 it('announces each new selection, and names the command in a forwarded proposal', async () => {
-  const { run, select, announces, cells } = await open('open');
+  const { run, select, announces, text } = await open('open');
   select({ type: 'member', member: 2 });
-  await announces('n2 · follower in term 2');
+  await announces('n2 follower in term 2');
   run.act(put(3, 2, 'a', '1'));
   await run.advanceTo(run.frame().time + 3_000);
   select(flightItem(run, ({ from }) => from === 2));
-  await announces('Forwarded proposal (MsgProp)');
-  expect(cells('[data-field="entries"]')[2]).toContain('put a 1');
+  await announces('Forwarded proposal n2 → n1 · in flight');
+  expect(text()).toContain('put a 1');
 });
 
 it('blames a link’s fault only on the actions that are still in effect', () => {

@@ -105,7 +105,7 @@ function Body({ type, titleSlot, onTitle, children }: BodyProps) {
   useEffect(() => {
     if (titleSlot === null) return;
     const reportTitle = () => {
-      const title = titleSlot.querySelector('h3')?.textContent;
+      const title = titleSlot.textContent.trim();
       if (!title) return;
       observer.disconnect();
       onTitle(title);

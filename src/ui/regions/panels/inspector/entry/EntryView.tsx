@@ -1,4 +1,4 @@
-/** The inspector's view of a log entry: its content, its result, who holds it, and the other entries at its index. */
+/** The inspector's view of a log entry: its fate, the other entries at its index, and who holds it. Its content is folded. */
 
 import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
@@ -18,17 +18,18 @@ import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';
-import { Code, Field, Fields, InspectLink, Note, Section } from '../parts/parts.tsx';
+import { Code, Field, Fields, InspectLink, Note } from '../parts/parts.tsx';
 import { RevisionLink } from '../parts/RevisionLink.tsx';
-import { TxnSection } from '../txn/TxnSection.tsx';
-import { Why } from '../why/Why.tsx';
+import styles from '../parts/views.module.css';
+import { TxnOutcome } from '../txn/Txn.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { conflictingTerms, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
 type EntryMessages = Messages['requestInspector']['entry'];
 
-/** Characters of a command that a link shows. */
-const MAX_LINK_LENGTH = 80;
+/** Characters of a command that a link or the subtitle shows. */
+const MAX_COMMAND_LENGTH = 48;
 
 export function EntryView({ term, index }: LogPosition) {
   const messages = useMessages().requestInspector;
@@ -37,30 +38,42 @@ export function EntryView({ term, index }: LogPosition) {
   const result = useHistoryQuery(JSON.stringify([status, conflicts]), async (run, time) => ({
     report: await run.query('entry', time, term, index, conflicts),
   }));
+  const command = useCommand({ term, index });
   const report = result?.report;
   const title = messages.entry.title(index, term);
   if (report === undefined) return <InspectorView title={title}>{result ? messages.entry.notYet : <QueryPending />}</InspectorView>;
-  const isCommitted = status.state === 'committed';
-  const others = report.otherTerms.length > 0 && (
-    <Section title={messages.entry.others(index)}>
-      <Fields>
-        {report.otherTerms.map((other) => (
-          <OtherEntry key={other} term={other} index={index} />
-        ))}
-      </Fields>
-    </Section>
-  );
   return (
-    <InspectorView title={title}>
-      <p>
-        <span data-entry-state={status.state}>{messages.entry.state[status.state]}</span>
+    <InspectorView
+      title={title}
+      subtitle={command}
+      links={<WhyLink subject={{ type: 'entry', term, index }} />}
+      folds={[
+        report.txn !== undefined && { id: 'txn', title: messages.txn.title, content: <TxnOutcome txn={report.txn} /> },
+        {
+          id: 'content',
+          title: messages.entry.content,
+          content: <Content report={report} status={status} messages={messages.entry} />,
+        },
+      ]}
+    >
+      <p className={styles.links}>
+        <b data-entry-state={status.state}>{messages.entry.state[status.state]}</b>
+        {status.revision > 0 && (
+          <span>
+            {messages.entry.revision} <RevisionLink revision={status.revision} />
+          </span>
+        )}
+        {report.error !== undefined && <span>{describeApiError(report.error).text}</span>}
       </p>
-      {!isCommitted && <Why subject={{ type: 'entry', term, index }} />}
-      {others}
-      {report.txn !== undefined && <TxnSection txn={report.txn} />}
-      <Content report={report} status={status} messages={messages.entry} />
+      {report.otherTerms.length > 0 && (
+        <div className={styles.links}>
+          <Note>{messages.entry.others(index)}</Note>
+          {report.otherTerms.map((other) => (
+            <OtherEntry key={other} term={other} index={index} />
+          ))}
+        </div>
+      )}
       <Holders holders={status.holders} index={index} />
-      {isCommitted && <Why subject={{ type: 'entry', term, index }} />}
     </InspectorView>
   );
 }
@@ -74,7 +87,7 @@ function Content({
   readonly status: EntryStatus;
   readonly messages: EntryMessages;
 }) {
-  const { content, fields, error } = report;
+  const { content, fields } = report;
   const { call, revision, isApplied } = status;
   const action = useRun()
     .journal()
@@ -83,7 +96,7 @@ function Content({
   const proposer = action?.type === 'call' ? callLabel(action) : isWorkloadCall(call) ? workload.request : undefined;
   const explanation = explain(content, messages);
   return (
-    <Section title={messages.content}>
+    <>
       {explanation !== '' && <Note>{explanation}</Note>}
       <Fields>
         <Field name={messages.type}>
@@ -96,19 +109,16 @@ function Content({
           </Field>
         ))}
         <Field name={messages.size}>{formatSize(report.size)}</Field>
-        <Field name={messages.revision}>
-          {revision > 0 ? <RevisionLink revision={revision} /> : isApplied ? messages.noRevision : messages.notApplied}
-        </Field>
-        {error !== undefined && <Field name={messages.error}>{describeApiError(error).text}</Field>}
+        <Field name={messages.revision}>{revision > 0 ? revision : isApplied ? messages.noRevision : messages.notApplied}</Field>
         {proposer !== undefined && (
           <Field name={messages.proposedBy}>
             <InspectLink item={{ type: 'call', call }}>
-              <Code>{truncate(proposer, MAX_LINK_LENGTH)}</Code>
+              <Code>{truncate(proposer, MAX_COMMAND_LENGTH)}</Code>
             </InspectLink>
           </Field>
         )}
       </Fields>
-    </Section>
+    </>
   );
 }
 
@@ -122,15 +132,18 @@ function explain(content: EntryContent, { kinds, changes }: EntryMessages): stri
 }
 
 function OtherEntry({ term, index }: LogPosition) {
-  const messages = useMessages();
-  const { entry } = messages.requestInspector;
+  const { entry } = useMessages().requestInspector;
   const state = useFrame((frame) => entryStatus(frame, { term, index }).state);
-  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  const command = useCommand({ term, index });
   return (
-    <Field name={entry.state[state]}>
-      <InspectLink item={{ type: 'entry', term, index }}>
-        {entry.other(term, text === undefined ? '' : truncate(describeEntry(messages, text), MAX_LINK_LENGTH))}
-      </InspectLink>
-    </Field>
+    <span>
+      <InspectLink item={{ type: 'entry', term, index }}>{entry.other(term, command)}</InspectLink> · {entry.state[state]}
+    </span>
   );
+}
+
+function useCommand({ term, index }: LogPosition): string {
+  const messages = useMessages();
+  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  return text === undefined ? '' : truncate(describeEntry(messages, text), MAX_COMMAND_LENGTH);
 }

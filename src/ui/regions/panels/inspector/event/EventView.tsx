@@ -7,11 +7,11 @@ import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
-import { messageNameOf } from '../message/MessageOutcome.tsx';
 import { MessageView } from '../message/MessageView.tsx';
+import { messageNameOf } from '../message/messageName.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
-import { Code, Fields, LinkButton, Note, Section } from '../parts/parts.tsx';
+import { Code, Fields, LinkButton, Note } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
 import { useFollowCause } from '../why/useFollowCause.ts';
@@ -37,28 +37,33 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
   const ref = { id: event.id, at: event.at };
   const isAtPlayhead = useTimedFrame((frame) => frame.time === event.at);
   const fields = eventFields(event);
+  const details = (
+    <Fields>
+      {fields.map(({ name, value, before }) => (
+        <ValueField key={name} name={texts.fields[name]} value={value} before={before} />
+      ))}
+    </Fields>
+  );
   return (
-    <InspectorView title={titleOf(event)}>
-      <p>
-        {'member' in event && event.member !== 0 && (
-          <>
-            <MemberLink member={event.member} /> ·{' '}
-          </>
-        )}
-        {formatClock(event.at)}{' '}
-        {!isAtPlayhead && <LinkButton onClick={() => follow({ type: 'event', ref }, event.at)}>{texts.event.goTo}</LinkButton>}
-      </p>
+    <InspectorView
+      title={titleOf(event)}
+      subtitle={
+        <>
+          {'member' in event && event.member !== 0 && (
+            <>
+              <MemberLink member={event.member} /> ·{' '}
+            </>
+          )}
+          {formatClock(event.at)}
+        </>
+      }
+      links={!isAtPlayhead && <LinkButton onClick={() => follow({ type: 'event', ref }, event.at)}>{texts.event.goTo}</LinkButton>}
+      folds={[
+        fields.length > 0 && { id: 'details', title: texts.event.details, content: details },
+        { id: 'effects', title: texts.event.effects, content: <Effects eventRef={ref} /> },
+      ]}
+    >
       <Why subject={{ type: 'event', ref }} />
-      {fields.length > 0 && (
-        <Section title={texts.event.details}>
-          <Fields>
-            {fields.map(({ name, value, before }) => (
-              <ValueField key={name} name={texts.fields[name]} value={value} before={before} />
-            ))}
-          </Fields>
-        </Section>
-      )}
-      <Effects eventRef={ref} />
     </InspectorView>
   );
 }
@@ -73,9 +78,10 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
   const until = useDisclosedUntil();
   const knownUntil = Math.min(useTimedFrame(run.live), until, eventRef.at + EFFECT_WINDOW);
   const effects = useHistoryQuery(String(knownUntil), (history) => history.query('eventEffects', knownUntil + 1, eventRef));
-  if (effects === undefined || effects.length === 0) return undefined;
+  if (effects === undefined) return undefined;
+  if (effects.length === 0) return <Note>{texts.event.noEffects}</Note>;
   return (
-    <Section title={texts.event.effects}>
+    <>
       <ul>
         {effects.slice(0, MAX_EFFECTS).map((effect) => (
           <li key={effect.id}>
@@ -88,7 +94,7 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
         ))}
       </ul>
       {effects.length > MAX_EFFECTS && <Note>{texts.overview.more(effects.length - MAX_EFFECTS)}</Note>}
-    </Section>
+    </>
   );
 }
 

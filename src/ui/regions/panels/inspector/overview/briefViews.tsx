@@ -22,7 +22,7 @@ import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspecto
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
 import { useFollowCause } from '../why/useFollowCause.ts';
-import { Why } from '../why/Why.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { FlightList } from './Overview.tsx';
 
 export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
@@ -44,23 +44,22 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
     return <Field name={`${nameOf(from)} → ${nameOf(to)}`}>{[state, ...labels].join(' · ')}</Field>;
   };
   const walls = frame.walls.filter((wall) => isWalled({ walls: [wall] }, a, b));
+  const flights = frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b);
   return (
-    <InspectorView title={stage.linkMenu(nameOf(a), nameOf(b))}>
-      <Section title={texts.link.directions}>
-        <Fields>
-          {direction(a, b)}
-          {direction(b, a)}
-          {walls.map(({ id, since }) => (
-            <Field key={id} name={texts.link.cutBy}>
-              <InspectLink item={{ type: 'wall', wall: id }}>{texts.wall.title(formatClock(since))}</InspectLink>
-            </Field>
-          ))}
-        </Fields>
-      </Section>
+    <InspectorView
+      title={stage.linkMenu(nameOf(a), nameOf(b))}
+      folds={[{ id: 'messages', title: texts.overview.messages, content: <FlightList flights={flights} /> }]}
+    >
+      <Fields>
+        {direction(a, b)}
+        {direction(b, a)}
+        {walls.map(({ id, since }) => (
+          <Field key={id} name={texts.link.cutBy}>
+            <InspectLink item={{ type: 'wall', wall: id }}>{texts.wall.title(formatClock(since))}</InspectLink>
+          </Field>
+        ))}
+      </Fields>
       <Causes question={texts.link.why(faults.some(({ action }) => action.type === 'cut'))} faults={faults} />
-      <Section title={texts.overview.messages}>
-        <FlightList flights={frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b)} />
-      </Section>
     </InspectorView>
   );
 }
@@ -72,7 +71,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
   const frame = usePublishedFrame((current) => current);
   const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
-  if (wall === undefined) return <p className={styles.note}>{texts.inactive}</p>;
+  if (wall === undefined) return <InspectorView title={texts.inactive} />;
   const faults = linkFaultsAt(journal, frame.time, wall.links).filter(
     ({ action }) => action.type === 'cut' && action.cause === `wall:${id}`,
   );
@@ -140,7 +139,10 @@ export function RevisionView({ revision }: { readonly revision: number }) {
     revision,
   );
   return (
-    <InspectorView title={texts.title(revision)}>
+    <InspectorView
+      title={texts.title(revision)}
+      links={origin && <WhyLink subject={{ type: 'entry', term: origin.term, index: origin.index }} />}
+    >
       <p>{texts.definition}</p>
       <Section title={texts.origin}>
         {origin === undefined ? (
@@ -153,7 +155,6 @@ export function RevisionView({ revision }: { readonly revision: number }) {
           </Fields>
         )}
       </Section>
-      {origin !== undefined && <Why subject={{ type: 'entry', term: origin.term, index: origin.index }} />}
     </InspectorView>
   );
 }

@@ -8,7 +8,7 @@ import { Section } from './parts.tsx';
 /** The element in the panel's header that takes the title. It is null until it is mounted. */
 export const TitleSlot = createContext<HTMLElement | null>(null);
 
-export interface Fold {
+interface Fold {
   readonly id: string;
   readonly title: string;
   /** Mounted only while the fold is open. */
@@ -61,7 +61,7 @@ export function InspectorView({ title, subtitle, links, folds = [], trailing, ch
   ));
   return (
     <div ref={scroller} className={styles.view} data-inspector-view>
-      {slot && createPortal(heading, slot)}
+      {slot && title && createPortal(heading, slot)}
       <div className={styles.front}>
         <div className={styles.main}>{children}</div>
         <div ref={footer} className={styles.footer}>

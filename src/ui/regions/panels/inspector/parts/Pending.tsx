@@ -1,9 +1,16 @@
 /** The placeholder for a view whose query has not returned yet, or has found nothing. */
+
 import { QueryPending } from '../../shared/QueryPending.tsx';
+import { InspectorView } from './InspectorView.tsx';
 import { useInspectorTexts } from './useInspectorTexts.ts';
-import styles from './views.module.css';
 
 export function Pending({ isMissing }: { readonly isMissing: boolean }) {
   const texts = useInspectorTexts();
-  return <p className={styles.note}>{isMissing ? texts.missing : <QueryPending />}</p>;
+  return isMissing ? (
+    <InspectorView title={texts.missing} />
+  ) : (
+    <InspectorView title="">
+      <QueryPending />
+    </InspectorView>
+  );
 }

@@ -1,11 +1,13 @@
 /** Renders a field's value by its type. Members, entries, requests and revisions are links. */
+
 import type { ReactNode } from 'react';
 import { deepEqual, unreachable } from '../../../../../base/index.ts';
-import { entryText, type FieldValue } from '../../../../../view/index.ts';
+import { entryText, type FieldValue, type LogPosition } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame } from '../../../../core/hooks.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
+import { cellText } from '../../../log/cellText.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
 import { RevisionLink } from './RevisionLink.tsx';
@@ -88,6 +90,36 @@ export function ValueField({
       )}
       <Value value={value} />
     </Field>
+  );
+}
+
+const MAX_CELLS = 2;
+/** Characters of a command in a cell. */
+const CELL_CHARS = 12;
+
+/** The first of `count` entries in one line, labelled like the log's cells. */
+export function EntryCells({ entries, count }: { readonly entries: readonly LogPosition[]; readonly count: number }) {
+  const texts = useInspectorTexts();
+  return (
+    <span className={styles.cells}>
+      {entries.slice(0, MAX_CELLS).map(({ term, index }) => (
+        <EntryCell key={index} term={term} index={index} />
+      ))}
+      {count > MAX_CELLS && texts.moreEntries(count - MAX_CELLS)}
+    </span>
+  );
+}
+
+function EntryCell({ term, index }: LogPosition) {
+  const messages = useMessages();
+  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  return (
+    <InspectLink item={{ type: 'entry', term, index }}>
+      <span className="visually-hidden">{messages.inspector.entry(index, term)} </span>
+      <span className={styles.entry} data-hue={termHue(term)} translate="no">
+        <b aria-hidden="true">{term}</b> {text && cellText(messages, text, CELL_CHARS)}
+      </span>
+    </InspectLink>
   );
 }
 

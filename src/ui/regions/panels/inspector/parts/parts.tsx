@@ -1,5 +1,5 @@
 /** The presentational parts that all views of the inspector are built from. */
-import { type ReactNode, useId } from 'react';
+import { type ComponentProps, type ReactNode, useId } from 'react';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
 import { useFollowCause } from '../why/useFollowCause.ts';
@@ -25,9 +25,19 @@ export function Section({ title, hidesTitle = false, children }: SectionProps) {
   );
 }
 
+interface FieldsProps {
+  /** `row` has large values below their names. `columns` continues in a second column after four fields, if there is room. */
+  readonly layout?: 'list' | 'row' | 'columns';
+  readonly children: ReactNode;
+}
+
 /** A list of `Field`s. */
-export function Fields({ children }: { readonly children: ReactNode }) {
-  return <dl className={styles.fields}>{children}</dl>;
+export function Fields({ layout = 'list', children }: FieldsProps) {
+  return (
+    <dl className={styles.fields} data-fields={layout}>
+      {children}
+    </dl>
+  );
 }
 
 export function Field({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
@@ -89,10 +99,6 @@ export function InspectLink({ item, children }: { readonly item: Selectable; rea
 }
 
 /** A button that looks like a link. */
-export function LinkButton({ onClick, children }: { readonly onClick: () => void; readonly children: ReactNode }) {
-  return (
-    <button type="button" className={styles.link} onClick={onClick}>
-      {children}
-    </button>
-  );
+export function LinkButton(props: Omit<ComponentProps<'button'>, 'type' | 'className'>) {
+  return <button type="button" className={styles.link} {...props} />;
 }

@@ -1,9 +1,9 @@
-/** The inspector's view of a client request: its outcome, where its time went, and its forms on the wire. */
+/** The inspector's view of a client request: its outcome, the time of its phases, and its forms on the wire. */
 
 import { useMemo, useRef } from 'react';
-import { truncate } from '../../../../../base/index.ts';
+import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
-import { callLabel } from '../../../../../view/index.ts';
+import { callLabel, phaseTimesOf } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
 import { describeResult } from '../../../../core/format/describeCall.ts';
@@ -11,11 +11,12 @@ import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';
-import { Code, Field, Fields, InspectLink } from '../parts/parts.tsx';
-import { TxnSection } from '../txn/TxnSection.tsx';
-import { Why } from '../why/Why.tsx';
+import { Code, InspectLink } from '../parts/parts.tsx';
+import { TxnOutcome } from '../txn/Txn.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
+import { PhaseTable } from './PhaseTable.tsx';
 import { RequestFormSections } from './RequestFormSections.tsx';
-import { formatDuration, TimeSection } from './TimeSection.tsx';
+import { formatDuration, Steps } from './Steps.tsx';
 
 /** Characters of the command in the title. */
 const MAX_TITLE_LENGTH = 80;
@@ -37,6 +38,7 @@ export function RequestView({ call }: { readonly call: number }) {
     return { report };
   });
   const report = result?.report;
+  const times = usePublishedFrame((frame) => report && phaseTimesOf(frame, call, report.begunAt + report.total), deepEqual);
   const isSent = report !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a request moves from the pending actions to the journal when it is sent
   const userCall = useMemo(
@@ -49,44 +51,30 @@ export function RequestView({ call }: { readonly call: number }) {
   const action = userCall ?? report?.workloadCall;
   const text = action === undefined ? '' : callLabel(action);
   const title = text === '' ? messages.untitled : <Code>{truncate(text, MAX_TITLE_LENGTH)}</Code>;
+  if (report === undefined) return <InspectorView title={title}>{result ? messages.notYet : <QueryPending />}</InspectorView>;
+  const { state, total, error, entry, txn, endpoints } = report;
+  // The view opens on the first of these that the request has.
+  const [main, ...details] = [
+    txn && { id: 'txn', title: allMessages.requestInspector.txn.title, content: <TxnOutcome txn={txn} /> },
+    times && { id: 'phases', title: messages.phases, content: <PhaseTable times={times} state={state} /> },
+    { id: 'steps', title: messages.steps, content: <Steps report={report} /> },
+  ].filter((part) => part !== undefined);
+  const forms = action && <RequestFormSections action={action} urls={endpoints.join()} />;
   return (
-    <InspectorView title={title}>
-      <p>
-        {report === undefined ? (
-          result ? (
-            messages.notYet
-          ) : (
-            <QueryPending />
-          )
-        ) : (
-          <span data-request-state={report.state}>
-            {messages.state[report.state](formatDuration(report.total))}
-            {report.error !== undefined && ` · ${describeApiError(report.error).text}`}
-          </span>
-        )}
-        {sentence !== undefined && (
-          <>
-            <br />
-            <span data-result>{sentence}</span>
-          </>
-        )}
-      </p>
-      {report !== undefined && report.state !== 'ok' && report.state !== 'streaming' && <Why subject={{ type: 'call', call }} />}
-      {report?.txn !== undefined && <TxnSection txn={report.txn} />}
-      {report !== undefined && (
-        <TimeSection report={report}>
-          {report.entry !== undefined && (
-            <Fields>
-              <Field name={messages.entry}>
-                <InspectLink item={{ type: 'entry', ...report.entry }}>
-                  {entryMessages.title(report.entry.index, report.entry.term)}
-                </InspectLink>
-              </Field>
-            </Fields>
-          )}
-        </TimeSection>
-      )}
-      {action !== undefined && report !== undefined && <RequestFormSections action={action} urls={report.endpoints.join()} />}
+    <InspectorView
+      title={title}
+      subtitle={<span data-request-state={state}>{messages.state[state](formatDuration(total))}</span>}
+      links={
+        <>
+          <WhyLink subject={{ type: 'call', call }} />
+          {entry && <InspectLink item={{ type: 'entry', ...entry }}>{entryMessages.title(entry.index, entry.term)}</InspectLink>}
+        </>
+      }
+      folds={[...details, forms !== undefined && { id: 'forms', title: messages.forms, content: forms }]}
+    >
+      {error !== undefined && <p>{describeApiError(error).text}</p>}
+      {sentence !== undefined && <p data-result>{sentence}</p>}
+      {main?.content}
     </InspectorView>
   );
 }

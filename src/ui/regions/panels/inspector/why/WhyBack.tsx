@@ -25,6 +25,7 @@ export function WhyBack(): ReactNode {
   return (
     <IconButton
       icon="previous"
+      kind="quiet"
       label={labels.back}
       ref={button}
       title={labels.backTo(formatClock(place.time))}

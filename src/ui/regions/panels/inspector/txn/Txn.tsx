@@ -3,18 +3,18 @@ import { formatOperation } from '../../../../../console/index.ts';
 import type { Messages } from '../../../../../i18n/index.ts';
 import type { CompareReport, TxnReport, TxnStep } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { Code, Section } from '../parts/parts.tsx';
-import styles from './TxnSection.module.css';
+import { Code } from '../parts/parts.tsx';
+import styles from './Txn.module.css';
 
 type TxnMessages = Messages['requestInspector']['txn'];
 
-export function TxnSection({ txn }: { readonly txn: TxnReport }) {
+export function TxnOutcome({ txn }: { readonly txn: TxnReport }) {
   const messages = useMessages().requestInspector.txn;
   return (
-    <Section title={messages.title}>
+    <>
       <p data-branch={txn.succeeded === undefined ? 'none' : txn.succeeded ? 'then' : 'else'}>{summarize(txn, messages)}</p>
       <Txn txn={txn} messages={messages} />
-    </Section>
+    </>
   );
 }
 

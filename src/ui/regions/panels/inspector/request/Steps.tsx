@@ -1,10 +1,9 @@
 /** A request's time as a bar and a table of the same numbered parts. Each row links to the event that ended its part. */
-import type { ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
-import { LinkButton, Note, Section, Table } from '../parts/parts.tsx';
+import { LinkButton, Note, Table } from '../parts/parts.tsx';
 import { useFollowCause } from '../why/useFollowCause.ts';
 import styles from './Request.module.css';
 
@@ -16,7 +15,11 @@ export function formatDuration(time: number): string {
   return `${time / 1000} ms`;
 }
 
-export function TimeSection({ report, children }: { readonly report: RequestReport; readonly children: ReactNode }) {
+export function DurationCell({ duration }: { readonly duration: number | undefined }) {
+  return <td className={styles.time}>{duration === undefined ? '–' : (duration / 1000).toFixed(3)}</td>;
+}
+
+export function Steps({ report }: { readonly report: RequestReport }) {
   const messages = useMessages().requestInspector.request;
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const follow = useFollowCause();
@@ -24,9 +27,8 @@ export function TimeSection({ report, children }: { readonly report: RequestRepo
   const parts = report.parts.map((part, at) => ({ ...part, number: at + 1 }));
   const name = (member: number) => (member === 0 ? messages.client : (names[member - 1] ?? ''));
   const acknowledged = parts.find(({ kind }) => kind === 'acknowledge');
-  const time = (duration: number) => <td className={styles.time}>{(duration / 1000).toFixed(3)}</td>;
   return (
-    <Section title={messages.time}>
+    <>
       <div className={styles.bar} aria-hidden="true">
         {parts
           .filter(({ duration }) => duration > 0)
@@ -46,19 +48,18 @@ export function TimeSection({ report, children }: { readonly report: RequestRepo
                 {!isComplete && <small> {messages.incomplete}</small>}
               </th>
               <td>{from === to ? name(from) : `${name(from)} ${kind === 'readIndex' ? '⇄' : '→'} ${name(to)}`}</td>
-              {time(duration)}
+              <DurationCell duration={duration} />
             </tr>
           ))}
           <tr className={styles.total}>
             <th scope="row">{messages.total}</th>
             <td>{attempts > 1 && messages.attempts(attempts)}</td>
-            {time(total)}
+            <DurationCell duration={total} />
           </tr>
         </Table>
       </div>
       {acknowledged !== undefined && <Note>{messages.quorumNote(name(acknowledged.from))}</Note>}
       {parts.some(({ kind }) => kind === 'readIndex') && <Note>{messages.readNote}</Note>}
-      {children}
-    </Section>
+    </>
   );
 }
