@@ -43,6 +43,7 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   );
   expect([...new Set(rejecters)]).toEqual([to]);
   expect(await inPage(page, allAgree)).toBe(true);
+  await page.getByRole('button', { name: /^Why .* lost\?/ }).click();
   await expect(page.getByText(/The fault injected at .* dropped it/)).toBeVisible();
 
   await test.step('only one follower gets the next entry, and the faults show at once', async () => {

@@ -150,7 +150,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['console', 'n3 could not reach the leader', 'diagnoses'],
   ['suggestions', 'unprinted', 'names'],
   ['inspector', 'Stale: client 2 read', 'explanations'],
-  ['inspector on a member', 'won the election', 'explanations'],
+  ['inspector on a member', 'Why is n1 the leader?', 'explanations'],
   ['panels', 'Up-to-date check', 'internals'],
   ['panels', SWITCH, 'switches', 'internals'],
   ['time views', 'put pet dog', 'internals'],
