@@ -34,7 +34,7 @@ const STATUS_QUESTIONS: QuestionTable<LeaderStatus> = {
 
 const ACTIVITY_QUESTIONS: QuestionTable<ClusterActivity> = {
   command: ({ call, phase, isStuck }, _, smallLine) => {
-    const isOnItsWay = phase === 'asked' && !isStuck && isAboutPhase(smallLine);
+    const isOnItsWay = !isStuck && (smallLine.type === 'readChecks' || (phase === 'asked' && isAboutPhase(smallLine)));
     return !isOnItsWay && { type: phase === 'answered' ? 'response' : 'call', call };
   },
   waits: ({ call }) => ({ type: 'call', call }),
