@@ -193,7 +193,7 @@ export {
 export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolation, violationTimes } from './violations.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
-export type { Absence, BallotRow, EventRow, Evidence, ReplicaRow } from './why/evidence.ts';
+export type { BallotRow, EventRow, Evidence, ReplicaRow } from './why/evidence.ts';
 export { clusterQuestions, headlineQuestion } from './why/headlineQuestion.ts';
 export { clusterOptionEffects } from './why/optionEffects.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason, SummaryReason } from './why/reasons.ts';

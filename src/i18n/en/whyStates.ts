@@ -117,8 +117,7 @@ export const whyStates: SentenceTable<StateReason> = {
   superseded: ({ index, term, byIndex, byTerm, isOfCall, isFinal }) => {
     const place = byIndex === index ? 'that index' : `index ${byIndex}`;
     if (!isFinal) return [`Entry ${index} of term ${term} conflicts with an entry that is committed at ${place}.`];
-    const other = byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`;
-    const loss = `${index} of term ${term} will never be committed, because ${other} is committed at ${place}.`;
+    const loss = `${index} of term ${term} will never be committed, because an entry of term ${byTerm} is committed at ${place}.`;
     return [isOfCall ? `The write is lost: its entry ${loss} etcd does not tell the client this.` : `Entry ${loss}`];
   },
   noLeaderForEntry: ({ index, term }) => [

@@ -108,8 +108,7 @@ export const whyStates: SentenceTable<StateReason> = {
   superseded: ({ index, term, byIndex, byTerm, isOfCall, isFinal }) => {
     const place = byIndex === index ? '同一索引处' : `索引 ${byIndex} 处`;
     if (!isFinal) return [`任期 ${term} 的条目 ${index} 与${place}已提交的条目冲突。`];
-    const other = byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`;
-    const loss = `条目 ${index}（任期 ${term}）再也不会提交，因为${place}已提交了${other}日志。`;
+    const loss = `条目 ${index}（任期 ${term}）再也不会提交，因为${place}已提交了任期 ${byTerm} 的日志。`;
     return [isOfCall ? `这次写入已丢失：它对应的${loss}etcd 不会把这一点告知客户端。` : loss];
   },
   noLeaderForEntry: ({ index, term }) => [

@@ -4,12 +4,14 @@ import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } fro
 import { guarantees } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import { writeLabel } from '../frame/keyChanges.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { finalFateOf } from '../selectors/entryFate.ts';
 import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, peersOf, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
-import type { EntryFate, PartialAnswer } from './subject.ts';
+import type { EntryOutcome, PartialAnswer } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
 export function explainEntry(context: WhyContext, entry: LogPosition): PartialAnswer | undefined {
@@ -18,7 +20,8 @@ export function explainEntry(context: WhyContext, entry: LogPosition): PartialAn
   if (events.length === 0) return undefined;
   const cluster = clusterStateAt(source, time);
   const text = entryText(cluster.model.frame.texts, entry.term, entry.index);
-  const questionOf = (state: EntryFate) => ({ type: 'entry', state, index: entry.index, write: text && writeLabel(text) }) as const;
+  const questionOf = (state: EntryOutcome) =>
+    ({ type: 'entry', state, index: entry.index, write: text && writeLabel(text) }) as const;
   const commit = firstCommit(events);
   if (commit !== undefined) {
     const by = { term: commit.term, index: commit.index };
@@ -115,15 +118,13 @@ function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEv
   return change !== undefined && change.at > appended.at ? change : undefined;
 }
 
-/** A reason if a running member has committed another entry at this index, or one of a later term before it. */
-export function superseded(cluster: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
-  const [committed] = [...cluster.members.values()]
-    .map(({ member, commit }) => ({ byIndex: Math.min(commit, index), byTerm: termAt(cluster, member, Math.min(commit, index)) }))
-    .filter(({ byIndex, byTerm }) => byIndex === index || byTerm > term)
-    .sort((a, b) => b.byIndex - a.byIndex || b.byTerm - a.byTerm);
-  return (
-    committed && { type: 'superseded', index, term, ...committed, isOfCall: false, isFinal: guarantees(cluster.model, 'safety') }
-  );
+/** A reason if the committed log rules this entry out, or would without an unsafe switch. */
+export function superseded({ model }: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
+  const { committed } = model.frame;
+  if (finalFateOf({ committed, unsafe: [] }, term, index) !== 'lost') return undefined;
+  const byIndex = Math.min(index, logEnd(committed));
+  const byTerm = logTerm(committed, byIndex);
+  return { type: 'superseded', index, term, byIndex, byTerm, isOfCall: false, isFinal: guarantees(model, 'safety') };
 }
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {

@@ -38,13 +38,13 @@ export interface EventRow {
 }
 
 /** Why a voter cannot respond to a leader or a candidate. */
-export type Absence = 'down' | 'paused' | 'cutOff';
+export type Unavailability = 'down' | 'paused' | 'cutOff';
 
 export interface ReplicaRow {
   readonly member: number;
   /** An `unacknowledged` entry is on disk, but its leader does not know that. */
   readonly state: 'stored' | 'unacknowledged' | 'inMemory' | 'missing';
-  readonly obstacle: Absence | ActionDescription | undefined;
+  readonly obstacle: Unavailability | ActionDescription | undefined;
 }
 
 /** The first row is the candidate's. */
@@ -54,7 +54,7 @@ export interface BallotRow {
   readonly timer: { readonly timeout: number } | { readonly lag: number } | 'leader' | undefined;
   readonly last: LogPosition | undefined;
   /** The member that it voted for, or why the candidate did not get its vote. */
-  readonly vote: number | Absence | 'logBehind' | 'leaderAlive' | 'staleTerm' | undefined;
+  readonly vote: number | Unavailability | 'logBehind' | 'leaderAlive' | 'staleTerm' | undefined;
   /** This vote completed the majority. */
   readonly isDecisive: boolean;
 }

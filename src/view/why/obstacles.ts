@@ -23,7 +23,7 @@ import type { MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
-import type { Absence } from './evidence.ts';
+import type { Unavailability } from './evidence.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import type { QuorumCount, Reason, ReasonOf } from './reasons.ts';
 
@@ -87,7 +87,7 @@ export function inactivity(cluster: ClusterState, member: number): StatusReasons
 }
 
 /** Undefined if the member runs, and no cut separates it from `peer`. */
-export function absenceOf(cluster: ClusterState, member: number, peer: number): Absence | undefined {
+export function absenceOf(cluster: ClusterState, member: number, peer: number): Unavailability | undefined {
   if (!isActive(cluster, member)) return cluster.members.has(member) ? 'paused' : 'down';
   return member === peer || isLinked(cluster.model.frame.cut, member, peer) ? undefined : 'cutOff';
 }

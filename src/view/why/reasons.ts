@@ -147,7 +147,7 @@ interface StateFacts {
   commitStuck: { leader: number; leaderTerm: number; index: number; term: number };
   committedWithLater: { index: number; term: number; by: LogPosition };
   notOnLeader: { leader: number; leaderTerm: number; index: number; term: number };
-  /** The committed entry at `byIndex` has `byTerm`, or 0 if it has been compacted. `isFinal`: no switch can undo a commit. */
+  /** The committed entry at `byIndex` has `byTerm`. `isFinal`: no switch can undo a commit. */
   superseded: { index: number; term: number; byIndex: number; byTerm: number; isOfCall: boolean; isFinal: boolean };
   noLeaderForEntry: { index: number; term: number };
 

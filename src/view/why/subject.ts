@@ -58,7 +58,7 @@ export type WhyQuestion =
   | { readonly type: 'lag' | 'noLeader'; readonly member: number }
   | { readonly type: 'compare'; readonly holds: boolean }
   /** `write` names a put, delete or txn as the headline does. */
-  | { readonly type: 'entry'; readonly state: EntryFate; readonly index: number; readonly write: string | undefined }
+  | { readonly type: 'entry'; readonly state: EntryOutcome; readonly index: number; readonly write: string | undefined }
   | {
       readonly type: 'call';
       readonly state: 'waiting' | 'open' | 'ok' | 'read' | 'error' | 'timeout' | 'canceled';
@@ -80,7 +80,7 @@ export type WhyQuestion =
     };
 
 /** A `superseded` entry can never be committed, but no leader has overwritten it yet. */
-export type EntryFate = 'committed' | 'uncommitted' | 'superseded' | 'overwritten';
+export type EntryOutcome = 'committed' | 'uncommitted' | 'superseded' | 'overwritten';
 
 export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
 

@@ -16,6 +16,7 @@ import { createHistorianClient } from './historianClient.ts';
 import { clampToDeadline, clockStatus, createClock, resetFrameTiming, setSpeed, setTyping, tickClock } from './playbackClock.ts';
 import type { ResumedRun } from './resumeFromCheckpoint.ts';
 import type { Run } from './runInterface.ts';
+import { seekMethods } from './seekMethods.ts';
 import { createSpeedInputReader } from './speedInputs.ts';
 import { createStepQueue } from './stepQueue.ts';
 import { MAX_STEP, nextStepTime } from './stepTargets.ts';
@@ -322,22 +323,8 @@ export function openPageRun(
     goToStep: steps.enqueue,
     step,
     stepBack,
-    seek(time) {
-      pause();
-      trace.publisher.markJump();
-      seekTo(Math.round(time));
-    },
-    scrub(time) {
-      if (!state().isScrubbing) pause();
-      update({ isScrubbing: true });
-      trace.publisher.markJump();
-      seekTo(Math.round(time));
-    },
+    ...seekMethods(trace),
     setAnnotations: (annotations) => update({ annotations }),
-    backToLive() {
-      trace.publisher.markJump();
-      seekTo(recording.live);
-    },
     replayLastAction: () => trace.replay(actions.latestInputs),
     setSpeed(speed, isTemporary) {
       setSpeed(clock, speed);

@@ -257,7 +257,8 @@ export const CLAIMS: ClaimTable = {
   ],
   superseded: ({ index, term, byIndex, byTerm }, { run }) => [
     byIndex === index ? byTerm !== term : byIndex < index && byTerm > term,
-    statesOf(run).some((state) => state.commit >= byIndex && state.termAt(byIndex) === byTerm),
+    // The members that know of the commit may be down, or may have compacted the entry.
+    ...statesOf(run).map((state) => state.commit < byIndex || (state.termAt(byIndex) || byTerm) === byTerm),
   ],
   noLeaderForEntry: ({ term }, { run }) => statesOf(run).map((state) => state.role !== 'StateLeader' || state.term < term),
   waits({ state }, { before }) {

@@ -127,7 +127,7 @@ it.each<[string, Step[]]>([
     expect(answer.optionEffects).toEqual([]);
     for (const texts of Object.values(TEXTS)) {
       sentences.add(texts.question(answer.question));
-      for (const statement of answer.statements) sentences.add(texts.explanation(statement));
+      for (const statement of [...answer.summary, ...answer.statements]) sentences.add(texts.explanation(statement));
     }
   }
   const ended = play({ ...PRESET_FIELDS.paper, oneEntry: true }, steps, (cluster) => {
@@ -136,7 +136,7 @@ it.each<[string, Step[]]>([
       for (const type of ['role', 'term', 'quorum'] as const) collect(cluster, { type, member });
       collect(cluster, { type: 'election', term: 1, other: member });
     }
-    collect(cluster, { type: 'firstTimer' });
+    collect(cluster, { type: 'noLeader' });
     collect(cluster, { type: 'call', call: 1 });
     collect(cluster, { type: 'entry', term: 1, index: 2 });
   });
