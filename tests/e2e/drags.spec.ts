@@ -142,6 +142,36 @@ test('a drag follows only its own pointer, and can be cancelled', async ({ page 
     await expect(viewContent(page, 'inspector')).toBeVisible();
   });
 
+  await test.step('a drag on the axis of a diagram scrubs, and Esc or a pinch returns the playhead', async () => {
+    const playhead = () => inPage(page, (run) => run.playhead());
+    const isScrubbing = () => inPage(page, (run) => run.state().isScrubbing);
+    const origin = await playhead();
+    for (const view of ['history', 'sequence'] as const) {
+      await openView(page, view);
+      const box = await boxOf(viewContent(page, view).locator('canvas').first());
+      const axis = { x: centreOf(box).x, y: box.y + 4 };
+      await expect(async () => {
+        await page.mouse.move(axis.x, axis.y);
+        expect(await page.locator('[data-over="axis"]').count()).toBe(1);
+      }).toPass();
+      for (const end of ['Esc', 'pinch', 'drop']) {
+        await touch.down(axis);
+        await touch.move(beside(axis, -60));
+        await expect.poll(isScrubbing).toBe(true);
+        if (end === 'Esc') await page.keyboard.press('Escape');
+        if (end === 'pinch') {
+          await secondTouch.down(beside(axis, 60));
+          await secondTouch.move(beside(axis, 80));
+          await secondTouch.up();
+        }
+        await touch.up();
+        await expect.poll(isScrubbing).toBe(false);
+        expect((await playhead()) === origin, `${view}, ${end}`).toBe(end !== 'drop');
+      }
+      await inPage(page, (run) => run.backToLive());
+    }
+  });
+
   await test.step('a pinch zooms a diagram', async () => {
     await openView(page, 'sequence');
     const box = await boxOf(viewContent(page, 'sequence').locator('canvas').first());

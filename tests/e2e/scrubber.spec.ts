@@ -34,6 +34,12 @@ test('the scrubber names its markers, and a cancelled drag returns the playhead'
     await expect(tooltip).toBeVisible();
   });
 
+  await test.step('a click on the strip below a label goes to its own time', async () => {
+    const markerTime = await playhead();
+    await page.mouse.click(label.x, box.y + box.height - 3);
+    await expect.poll(playhead).toBeLessThan(markerTime);
+  });
+
   await test.step('Esc and a second finger each cancel a drag', async () => {
     const origin = await playhead();
     for (const pointer of [mouse, touch]) {

@@ -25,6 +25,7 @@ export const help = {
     step: 'previous or next step',
     stepEvent: 'next event',
     goToAnnotation: 'previous or next note; in the timeline, one second back or forward',
+    goToMarker: 'in the timeline: previous or next marker',
     annotate: 'add a note or question',
     focusConsole: 'focus the console',
     otherConsole: 'in the console: open a second console, or switch between the two',

@@ -24,6 +24,7 @@ export const help: typeof english = {
     step: '单步后退、单步前进',
     stepEvent: '下一个事件',
     goToAnnotation: '上一条、下一条备注；在时间线上则后退、前进一秒',
+    goToMarker: '在时间线上：上一个、下一个标记',
     annotate: '添加备注或提问',
     focusConsole: '聚焦终端',
     otherConsole: '在终端中：打开第二个终端，或在两个终端之间切换',

@@ -74,6 +74,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
     help: ['PgUp PgDn', 'goToAnnotation'],
     run: pressClicker,
   },
+  { help: ['↓ ↑', 'goToMarker'] },
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
   { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },

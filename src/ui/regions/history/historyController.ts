@@ -1,6 +1,7 @@
 /**
  * Connects the client history to the page's run and selection, outside React. It repaints only when something visible has changed.
  */
+
 import {
   chartHistory,
   findRequest,
@@ -19,6 +20,7 @@ import {
 } from '../../../view/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { CanvasSize } from '../../core/rendering/prepareCanvas.ts';
+import { createScrub, movePlayhead } from '../../core/run/movePlayhead.ts';
 import { createDiagramCanvas, fontSizeOf } from '../sequence/diagramCanvas.ts';
 import type { GestureTarget } from '../sequence/gestures.ts';
 import type { HistoryTexts } from './historyTexts.ts';
@@ -177,9 +179,11 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
     showLatest: () => move(FOLLOWING),
     seek(time) {
       pan(0);
-      if (time >= run().live()) run().backToLive();
-      else run().seek(time);
-      scheduler.wake();
+      movePlayhead(run(), scheduler, time);
+    },
+    createScrub() {
+      const before = viewport;
+      return createScrub(run(), scheduler, () => move(before));
     },
   };
 }

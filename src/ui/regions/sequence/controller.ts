@@ -1,6 +1,7 @@
 /**
  * Connects the diagram to the page's run, selection and range, outside React. It repaints only when something visible has changed.
  */
+
 import {
   activityAt,
   adjacentSequenceId,
@@ -17,6 +18,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import { disclosedTimeline } from '../../core/disclosureContext.tsx';
 import { createLatestCache } from '../../core/rendering/latestCache.ts';
 import type { CanvasSize } from '../../core/rendering/prepareCanvas.ts';
+import { createScrub, movePlayhead } from '../../core/run/movePlayhead.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import { createDiagramCanvas, fontSizeOf } from './diagramCanvas.ts';
@@ -210,9 +212,11 @@ export function createController({ arrangement, runs, selection, sequence, sched
     follow,
     seek(time) {
       move(rangeNow(), 'off');
-      if (time >= run().live()) run().backToLive();
-      else run().seek(time);
-      scheduler.wake();
+      movePlayhead(run(), scheduler, time);
+    },
+    createScrub() {
+      const before = sequence.getState().follow;
+      return createScrub(run(), scheduler, () => move(rangeNow(), before));
     },
   };
 }

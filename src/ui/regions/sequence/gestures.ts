@@ -1,6 +1,7 @@
 /** Pointer and keyboard input of a diagram with lanes and a time axis: click, drag, pinch, wheel and keys. */
 
 import { startDrag } from '../../core/drag.ts';
+import type { Scrub } from '../../core/run/movePlayhead.ts';
 import type { DiagramBox, DiagramPoint } from './layout/primitives.ts';
 
 /** The controller of a diagram whose selectable items are `Item`s. */
@@ -23,7 +24,10 @@ export interface GestureTarget<Item> {
   showAll(): void;
   /** Follows what happens at the playhead again. */
   showLatest(): void;
+  /** Also stops following the playhead, so that the axis stays under the pointer. */
   seek(time: number): void;
+  /** If the scrub is cancelled, the diagram follows the playhead as it did before. */
+  createScrub(): Scrub;
 }
 
 interface GestureListeners<Item> {
@@ -56,20 +60,25 @@ export function attachGestures<Item>(
     const start = pointOf(press);
     const reach = press.pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH;
     // A press on the axis scrubs, until it becomes a pinch.
-    let scrubs = start.y < plot().y;
-    const seekTo = (event: PointerEvent) => controller.seek(controller.timeAt(pointOf(event).x));
+    let scrub = start.y < plot().y ? controller.createScrub() : undefined;
+    function cancelScrub(): void {
+      scrub?.cancel();
+      scrub = undefined;
+    }
     startDrag(element, press, {
-      tolerance: scrubs ? 0 : reach,
+      tolerance: scrub === undefined ? reach : 0,
       allowsPinch: true,
-      onStart: () => scrubs && seekTo(press),
+      onStart: () => scrub && controller.seek(controller.timeAt(start.x)),
       onMove(event, before, other) {
-        scrubs &&= other === undefined;
-        if (scrubs) seekTo(event);
+        if (other !== undefined) cancelScrub();
+        if (scrub !== undefined) scrub.moveTo(controller.timeAt(start.x + event.clientX - press.clientX));
         else if (other === undefined) controller.pan((before.clientX - event.clientX) / plot().width);
         else pinch(pointOf(before), pointOf(event), pointOf(other));
       },
+      onDrop: () => scrub?.drop(),
+      onCancel: cancelScrub,
       onTap() {
-        if (scrubs) return;
+        if (scrub !== undefined) return;
         const clicked = controller.itemAt(start, reach);
         controller.select(clicked);
         if (clicked !== undefined) listeners.onClick();

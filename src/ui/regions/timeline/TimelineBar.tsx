@@ -26,7 +26,8 @@ import type { ScaleListener } from './branches/BranchTracks.tsx';
 import { MIN_SPAN, type Plot, RIGHT_MARGIN, type Span, spanFor, xOf } from './geometry.ts';
 import { createMarkerRow } from './markerRow.ts';
 import { violationMarkers } from './markers.ts';
-import { LABELS_HEIGHT, paintTimeline } from './paint.ts';
+import { paintTimeline } from './paint.ts';
+import { LABELS_BOTTOM } from './paintMarkers.ts';
 import { TimelineA11y } from './TimelineA11y.tsx';
 import styles from './TimelineBar.module.css';
 import { useTimelineScale } from './timelineScale.tsx';
@@ -93,7 +94,7 @@ export const TimelineBar = memo(function TimelineBar({
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const markerRowOf = useMemo(() => createMarkerRow(tokens), [tokens]);
   const last = useRef<PaintState | undefined>(undefined);
-  const scrubbing = useScrubbing(canvas, plot, paintedForm === 'lanes' ? 0 : LABELS_HEIGHT);
+  const scrubbing = useScrubbing(canvas, plot, paintedForm === 'lanes' ? 0 : LABELS_BOTTOM);
   const disclosure = useDisclosure();
   const { future, switches } = disclosure;
   const hasBranches = useBranchCount() !== undefined && future && form !== 'scrubber';

@@ -9,7 +9,7 @@ import { drawMarkers, drawPlayhead } from './paintMarkers.ts';
 import type { Context2D, Lanes, MarkerRow, TimelineView } from './timelineView.ts';
 
 /** Height of the label row above the lanes, px. */
-export const LABELS_HEIGHT = 30;
+const LABELS_HEIGHT = 30;
 /** Height of the axis below the lanes, px. */
 const AXIS_HEIGHT = 20;
 /** Height of the scrubber's strip of term bands, px. */

@@ -5,6 +5,9 @@ import type { Extent, PlacedMarker } from './markerLayout.ts';
 import type { Marker } from './markers.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
+/** The labels end here, above the scrubber's strip of terms, px. */
+export const LABELS_BOTTOM = 20;
+
 const LINE_WIDTHS: Readonly<Record<Marker['kind'], number>> = { violation: 1.75, fault: 1.75, term: 1.5, action: 1, command: 1 };
 
 /** The first marker is drawn on top. */

@@ -1,8 +1,10 @@
 /** Handles the pointer and the keys on the timeline, which move the playhead and name the markers. */
+
 import { type KeyboardEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { startDrag } from '../../core/drag.ts';
 import { useRun } from '../../core/hooks.ts';
+import { createScrub, movePlayhead } from '../../core/run/movePlayhead.ts';
 import { type Plot, timeOf } from './geometry.ts';
 import { MarkerTooltip, type PointedMarker } from './MarkerTooltip.tsx';
 import { areTogether, type MarkerLayout, markerAt, type PlacedMarker } from './markerLayout.ts';
@@ -19,13 +21,7 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
   const markers = useRef<MarkerLayout>({ all: [], drawn: [] });
   const [pointed, setPointed] = useState<PointedMarker>();
   const closeTooltip = () => setPointed(undefined);
-
-  function seek(time: number): void {
-    if (time >= run.live()) run.backToLive();
-    else run.seek(time);
-    scheduler.wake();
-    scheduler.invalidate();
-  }
+  const seek = (time: number) => movePlayhead(run, scheduler, time);
 
   /** Seeks to just before an event, so that play shows it again; to a violation itself, which the panel then shows. */
   function seekBefore({ time, kind }: { readonly time: number; readonly kind: string }): void {
@@ -58,8 +54,7 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
 
   function onPointerDown(event: PointerEvent): void {
     const { left, radius, marker } = hitTest(event);
-    const { atLive, playing } = run.state();
-    const origin = run.playhead();
+    const scrub = createScrub(run, scheduler, closeTooltip);
     const timeAt = ({ clientX }: { readonly clientX: number }) => timeOf(plot.current, clientX - left);
     startDrag(event.currentTarget, event.nativeEvent, {
       tolerance: marker === undefined ? 0 : radius,
@@ -71,15 +66,10 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
       },
       onMove(move) {
         closeTooltip();
-        run.scrub(timeAt(move));
-        scheduler.wake();
+        scrub.moveTo(timeAt(move));
       },
-      onDrop: () => run.pause(),
-      onCancel() {
-        closeTooltip();
-        run.seek(atLive ? run.live() : origin);
-        if (playing) run.play();
-      },
+      onDrop: scrub.drop,
+      onCancel: scrub.cancel,
     });
   }
 
