@@ -26,6 +26,7 @@ function stubResizeObserver(): () => void {
 async function createList(options: Partial<FollowOptions> = {}) {
   const reportLayout = stubResizeObserver();
   const box = document.body.appendChild(document.createElement('div'));
+  box.style.overflowY = 'auto';
   let top = 0;
   const clamp = (position: number) => Math.max(0, Math.min(position, box.scrollHeight - BOX_PX));
   Object.defineProperties(box, {
@@ -46,7 +47,6 @@ async function createList(options: Partial<FollowOptions> = {}) {
     const offset = () => [...box.children].indexOf(row) * ROW_PX;
     row.id = String(nextId++);
     row.getBoundingClientRect = () => new DOMRect(0, offset() - top, 0, ROW_PX);
-    row.scrollIntoView = () => (box.scrollTop = offset());
   }
 
   /** In one frame, the user scrolls, and rows are added, dropped at the start or cut at the end. @returns the first visible row */

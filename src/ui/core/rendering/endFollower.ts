@@ -3,6 +3,7 @@
  * dropped. Safari has no scroll anchoring, so this module replaces it in every browser: the box must have `overflow-anchor: none`.
  * The scroll position is read and set only in a ResizeObserver's callback, where the layout is up to date.
  */
+import { scrollToShow } from './scrollToShow.ts';
 
 /** Scroll positions are fractional on a zoomed page, while the heights are rounded. */
 const TOLERANCE_PX = 1.5;
@@ -66,7 +67,7 @@ export function createEndFollower(box: HTMLElement, options: FollowOptions, onUp
     const top = mode === 'reading' || isPointedAt ? previous.top + distance + shiftOf(box, anchors) : followedTop(end);
     // Any assignment would end a smooth scroll.
     if (Math.abs(Math.min(top, end) - box.scrollTop) >= 1) box.scrollTop = top;
-    if (revealedId !== undefined) document.getElementById(revealedId)?.scrollIntoView({ block: 'nearest' });
+    if (revealedId !== undefined) scrollToShow(document.getElementById(revealedId));
     const hasMoreBelow = end - box.scrollTop > TOLERANCE_PX;
     // The rows below the reader have gone, as after clearing or rewinding.
     if (mode === 'reading' && !hasMoreBelow && end < previous.end) mode = 'end';

@@ -13,6 +13,7 @@ import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/di
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -39,7 +40,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   const hintElement = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
   useEffect(() => {
-    if (hint >= 0) hintElement.current?.scrollIntoView({ block: 'nearest' });
+    if (hint >= 0) scrollToShow(hintElement.current);
   }, [hint]);
   // The top bar offers Pause meanwhile, so that the first actions can be taken at one instant.
   const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);

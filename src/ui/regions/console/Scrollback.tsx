@@ -25,6 +25,7 @@ import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
+import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
@@ -112,7 +113,7 @@ export function Scrollback({ tab, names, until, label, scroll, children }: Scrol
       if (line === undefined) return;
       setCursor(line.number);
       selection.getState().hover(targetOf(line));
-      event.currentTarget.querySelector(`[data-line="${line.number}"]`)?.scrollIntoView({ block: 'nearest' });
+      scrollToShow(event.currentTarget.querySelector(`[data-line="${line.number}"]`));
     } else if (event.key === 'ArrowLeft' && !event.altKey && !event.metaKey && event.target === event.currentTarget) {
       [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].at(-1)?.focus();
     } else return;

@@ -1,8 +1,10 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
+
 import { useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
+import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 import { describedFollower } from './describeRepair.ts';
 import { ProgressIcon } from './icons.tsx';
@@ -82,11 +84,8 @@ export function ProgressMarkers({ leader, member, selected, layout }: ProgressMa
   );
 }
 
-/** Scrolls a log that is too low for its rows to the row of these markers. `scrollIntoView` would also scroll an embedding page. */
+/** Scrolls a log that is too low for its rows to the row of these markers. */
 function revealRow(track: HTMLElement): void {
-  const row = track.closest('tr');
-  const body = track.closest('table')?.parentElement;
-  if (row === null || body == null) return;
-  const { top, bottom } = body.getBoundingClientRect();
-  body.scrollTop += Math.max(0, track.getBoundingClientRect().bottom - bottom) + Math.min(0, row.getBoundingClientRect().top - top);
+  scrollToShow(track);
+  scrollToShow(track.closest('tr'));
 }

@@ -1,6 +1,8 @@
 /** The explanation that a list item expands to. */
+
 import { useEffect, useRef } from 'react';
 import type { WhySubject } from '../../../../view/index.ts';
+import { scrollToShow } from '../../../core/rendering/scrollToShow.ts';
 import { Why } from '../../panels/inspector/why/Why.tsx';
 import styles from '../../panels/shared/List.module.css';
 
@@ -12,7 +14,7 @@ export function ExpandedWhy({ subject }: { readonly subject: WhySubject }) {
     if (element === null) return;
     const observer = new MutationObserver(() => {
       observer.disconnect();
-      element.scrollIntoView({ block: 'nearest' });
+      scrollToShow(element);
     });
     observer.observe(element, { childList: true });
     return () => observer.disconnect();
