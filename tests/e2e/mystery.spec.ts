@@ -13,6 +13,8 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   const verdict = rules.locator('[data-pick]');
   const pick = () => rules.getByRole('button', { name: 'Pick as the bug' }).click();
   await expect(bar).toContainText('3 of 14');
+  const allRules = rules.getByRole('checkbox', { name: 'All rules' });
+  await allRules.check();
   await rules.locator('[data-rule="clientCommand"]').getByRole('button').click();
   await expect(rules.getByRole('status')).toContainText(/n\d at .*Append a proposal/);
   await pick();
@@ -23,6 +25,7 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   await expect(bar).toContainText('one rule is wrong');
   await expect(rules).toBeVisible();
   expect(page.url() + (await page.content())).not.toContain('match-from-log-length');
+  await allRules.check();
   await expect(rules.locator('s')).toHaveCount(0);
 
   // The first decision after the reload scrolls the list. The click counts even if that happens between press and release.
@@ -38,6 +41,8 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   await expect(bar).toContainText('Solved');
   await expect(rules.locator('s')).toBeInViewport({ ratio: 0.9 });
   await expect(page).toHaveTitle(/match-from-log-length/);
+  await allRules.uncheck();
+  await expect(rules.locator('s')).toBeInViewport({ ratio: 0.9 });
 
   await bar.getByRole('button', { name: 'Next mystery' }).click();
   await expect(bar).toContainText('gets stuck');

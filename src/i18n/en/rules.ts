@@ -87,6 +87,8 @@ export const rules = {
   } satisfies Record<Citation['source'], [name: string, title: string]>,
   outcomes: { decided: 'Decided', passed: 'Passed' },
   removedBy: (switches: string) => `Changed by ${switches}`,
+  figure: 'Figure 2',
+  showAll: 'All rules',
   departures: 'Departures from Figure 2',
   /** The popup of the label that names the kind of cluster. */
   kind: {

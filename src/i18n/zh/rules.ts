@@ -70,6 +70,8 @@ export const rules: typeof english = {
   },
   outcomes: { decided: '起决定作用', passed: '已通过' },
   removedBy: (switches) => `已被 ${switches} 改动`,
+  figure: '图 2',
+  showAll: '全部规则',
   departures: 'etcd 与图 2 的差异',
   kind: {
     setup: ({ boot, preVote, checkQuorum }) =>

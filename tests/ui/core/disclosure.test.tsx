@@ -49,6 +49,7 @@ const runOf = (app: AppServices) => app.runs.getState().run;
  */
 async function openCluster(): Promise<AppServices> {
   const app = createInlineApp(false);
+  app.pageState.setState({ showsAllRules: true });
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
   const manager = createBranchManager(app);
   app.branches.setState({ loadManager: async () => manager });

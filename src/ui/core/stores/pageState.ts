@@ -61,6 +61,8 @@ export interface PageState {
   readonly showsProgress: boolean;
   /** The Rules panel lists all of etcd's departures from Figure 2. */
   readonly showsDepartures: boolean;
+  /** The docked Rules panel shows all of Figure 2, instead of the rules of one decision. */
+  readonly showsAllRules: boolean;
   /** The stop that the lesson player shows, for exported images. */
   readonly lessonStop: LessonStop | undefined;
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
@@ -105,6 +107,7 @@ export function createPageState(): PageStateStore {
     showsRecovery: false,
     showsProgress: false,
     showsDepartures: false,
+    showsAllRules: false,
     lessonStop: undefined,
     stepAction: undefined,
     challengeActions: undefined,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, explainUse } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
-import { isStruckOut, ruleRows } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
+import { isStruckOut, ruleRows, usedSections } from '../../../../src/ui/regions/panels/rules/ruleRows.ts';
 import { type Decision, decidingRules, type RuleUse } from '../../../../src/view/index.ts';
 
 const decisionOf = (...uses: RuleUse[]): Decision => ({ member: 1, at: 0, ref: { id: 'receive:1', at: 0 }, uses });
@@ -18,6 +18,15 @@ describe('the rows', () => {
     config,
     tally: { granted: [1, 2], rejected: [] },
   };
+
+  it('of a decision stand under their sections, in the order of use', () => {
+    const check: RuleUse = { rule: 'voteTerm', outcome: 'passed', from: 2, term: 2, currentTerm: 2 };
+    const sections = usedSections(decisionOf(won, check, noOp), []);
+    expect(sections.map(({ section, rows }) => [section, ...rows.map(({ rule }) => rule)])).toEqual([
+      ['candidates', 'winElection', 'noOp'],
+      ['requestVote', 'voteTerm'],
+    ]);
+  });
 
   it('have a departure only if all are shown, it has decided, or it is removed', () => {
     const departures = (...args: Parameters<typeof ruleRows>) =>

@@ -8,16 +8,8 @@ import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useRovingFocus } from '../../stage/menus/useRovingFocus.ts';
 import styles from './RuleList.module.css';
-import { isStruckOut, type RuleRow, ruleRows, type Switches } from './ruleRows.ts';
+import { COLUMNS, isStruckOut, type RuleRow, ruleRows, type Switches, usedSections } from './ruleRows.ts';
 import { UseSentence } from './UseSentence.tsx';
-
-/** The sections in the figures' order, grouped into the columns of a wide list. */
-const COLUMNS: readonly (readonly RuleSection[])[] = [
-  ['state', 'requestVote'],
-  ['appendEntries', 'installSnapshot'],
-  ['allServers', 'followers', 'candidates'],
-  ['leaders'],
-];
 
 /** ← and → are left to playback. */
 const MOVE_KEYS = ['ArrowUp', 'ArrowDown', 'Home', 'End'];
@@ -35,7 +27,6 @@ interface RuleListProps {
 }
 
 export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onChoose }: RuleListProps) {
-  const texts = useMessages().rules;
   const columns = COLUMNS.map((column) =>
     column.map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) })),
   );
@@ -62,14 +53,7 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
         <div key={column[0]?.section} className={styles.column}>
           {column.map(({ section, rows }) => (
             <div key={section} className={styles.box} data-section={section}>
-              <h3>
-                {texts.sections[section]}{' '}
-                <small>
-                  {paperSectionsOf(section)
-                    .map((each) => `§${each}`)
-                    .join(', ')}
-                </small>
-              </h3>
+              <Heading section={section} />
               {section === 'state' && state}
               <ul>
                 {rows.map((row) => (
@@ -84,6 +68,44 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
   );
 }
 
+interface UsedRulesProps extends Pick<RuleListProps, 'unsafe' | 'nameOf'> {
+  readonly decision: Decision;
+  /** The rule that keeps its sentence where room is short. */
+  readonly main: AnyRule | undefined;
+}
+
+/** The rules of one decision, under their headings. `fitRules` chooses how much of them is shown. */
+export function UsedRules({ decision, main, unsafe, nameOf }: UsedRulesProps) {
+  return (
+    <div className={styles.used}>
+      {usedSections(decision, unsafe).map(({ section, rows }) => (
+        <div
+          key={section}
+          className={styles.box}
+          data-section={section}
+          data-all-passed={rows.every(({ outcome }) => outcome === 'passed') || undefined}
+        >
+          <Heading section={section} />
+          <ul>
+            {rows.map((row) => (
+              <Rule key={row.rule} row={row} nameOf={nameOf} member={decision.member} isMain={row.rule === main} />
+            ))}
+          </ul>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Heading({ section }: { readonly section: RuleSection }) {
+  const citations = paperSectionsOf(section).map((each) => `§${each}`);
+  return (
+    <h3>
+      {useMessages().rules.sections[section]} <small>{citations.join(', ')}</small>
+    </h3>
+  );
+}
+
 /** Only the rules of one decision, in the order in which the member checked them. */
 export function DecisionSteps({ decision }: { readonly decision: Decision }) {
   return (
@@ -93,7 +115,7 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
         <ol>
           {decision.uses.map((use) => {
             const row = { rule: use.rule, isDeparture: use.rule in DEPARTURES, use, outcome: use.outcome, removedBy: [] };
-            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} member={decision.member} button={undefined} />;
+            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} member={decision.member} />;
           })}
         </ol>
       </div>
@@ -106,10 +128,11 @@ interface RuleProps {
   readonly nameOf: (member: number) => string;
   /** The member that has used the rule. */
   readonly member: number;
-  readonly button: ComponentProps<'button'> | undefined;
+  readonly button?: ComponentProps<'button'>;
+  readonly isMain?: boolean;
 }
 
-function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button }: RuleProps) {
+function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button, isMain }: RuleProps) {
   const messages = useMessages();
   const texts = messages.rules;
   const [name, text] = texts.table[rule];
@@ -140,7 +163,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
     </>
   );
   return (
-    <li data-rule={rule} data-outcome={outcome} data-departure={isDeparture || undefined}>
+    <li data-rule={rule} data-main={isMain || undefined} data-outcome={outcome} data-departure={isDeparture || undefined}>
       {button === undefined ? (
         <div className={styles.rule}>{content}</div>
       ) : (

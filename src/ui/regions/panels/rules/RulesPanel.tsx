@@ -1,56 +1,66 @@
-/** The Rules panel: Figure 2 of the Raft paper, with the rule that has just decided and a member's state. */
+/** The Rules panel: the rules that have just decided, or all of the Raft paper's Figure 2 with a member's state. */
 
 import { useRef } from 'react';
 import { explainUse, ruleName } from '../../../../i18n/index.ts';
-import { brokenUse, decidingRules } from '../../../../view/index.ts';
+import { type AnyRule, brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
+import { scrollToShow } from '../../../core/rendering/scrollToShow.ts';
 import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
 import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { BugPicker } from './BugPicker.tsx';
+import { CommonRules } from './CommonRules.tsx';
+import { fitRules } from './fitRules.ts';
 import { MemberState } from './MemberState.tsx';
-import { RuleList } from './RuleList.tsx';
+import { RuleList, UsedRules } from './RuleList.tsx';
 import styles from './RulesPanel.module.css';
 import { useDecision } from './useDecision.ts';
 
 export function RulesPanel() {
   const messages = useMessages();
   const texts = messages.rules;
-  const { pageState } = useApp();
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const nameOf = useMemberName();
   const showsDepartures = usePageState((page) => page.showsDepartures);
-  const maximized = useArrangement((shown) => shown.maximized);
+  const isMaximized = useArrangement((shown) => shown.maximized === 'panel');
+  const showsAll = usePageState((page) => page.showsAllRules) || isMaximized;
   const { decision, members, chooseMember, search, goToUse } = useDecision();
   const member = usePanelMember(decision?.member);
   const hasStopped = useFrame((frame) => decision !== undefined && frame.members[decision.member - 1]?.health !== 'up');
   const deciding = decidingRules(decision);
   const current = search?.rule ?? deciding[0];
+  const isMystery = useActivity((activity) => activity.type === 'mystery');
   const isRevealed = useActivity((activity) => activity.type === 'mystery' && activity.status !== 'open');
   const inView = (isRevealed && decision && brokenUse(decision)?.rule) || current;
-  const body = useRef<HTMLDivElement>(null);
+  const body = useRef<HTMLElement>(null);
 
   function revealRules(box: HTMLElement): void {
-    // Side by side, the boxes nearly fit, so they return to their usual place.
-    if (maximized === 'panel') box.scrollTo({ top: 0 });
+    // In Find the bug, any check may be the wrong one.
+    fitRules(box, !showsAll && !isMystery);
+    // Unless the whole figure is docked, the boxes nearly fit, so they return to their usual place.
+    if (isMaximized || !showsAll) box.scrollTop = 0;
     const rule = box.querySelector(`[data-rule="${inView}"]`);
-    // That rule's text comes last, so that it is in view even if the rest does not fit.
-    const marked = [...box.querySelectorAll('[data-outcome]')].reverse();
-    for (const element of [...marked, rule, ...(rule?.querySelectorAll(':scope > button, [data-rule-text]') ?? [])])
-      element?.scrollIntoView({ block: 'nearest' });
+    scrollToShow(rule?.closest('[data-section]'));
+    scrollToShow(rule);
   }
-  useAfterLayout(body, revealRules, [decision, isRevealed, maximized, showsDepartures]);
+  useAfterLayout(body, revealRules, [decision, isMystery, isRevealed, isMaximized, showsAll, showsDepartures, messages]);
+
+  function goToCommonRule(rule: AnyRule): void {
+    // The decision will replace the button that has the focus.
+    body.current?.focus({ preventScroll: true });
+    goToUse(rule, 'any');
+  }
 
   function describeStatus(): string {
     if (search?.status === 'searching') return texts.searching(ruleName(messages, search.rule));
     if (search?.status === 'none') return texts.noUse[search.direction](ruleName(messages, search.rule));
     if (decision === undefined) return texts.hint;
-    const names = deciding.map((rule) => ruleName(messages, rule));
+    const names = deciding.filter((rule) => showsAll || rule === current).map((rule) => ruleName(messages, rule));
     const name = nameOf(decision.member);
     const summary = texts.decidedBy(hasStopped ? texts.stoppedSince(name) : name, formatClock(decision.at), names);
     return decision.sent === undefined ? summary : texts.whySent(decision.sent.isInFlight, summary);
@@ -58,20 +68,17 @@ export function RulesPanel() {
 
   const status = describeStatus();
   const use = decision?.uses.find(({ rule }) => rule === current);
-  const departures = (
-    <label className={styles.switch}>
-      <input
-        type="checkbox"
-        checked={showsDepartures}
-        onChange={({ target }) => pageState.setState({ showsDepartures: target.checked })}
-      />
-      {texts.departures}
-    </label>
+  const tools = (
+    <>
+      {!isMaximized && <Option name="showsAllRules" label={texts.showAll} />}
+      {showsAll && <Option name="showsDepartures" label={texts.departures} />}
+    </>
   );
   return (
-    <Panel panel="rules" tools={departures}>
+    <Panel panel="rules" tools={tools}>
       <div
         className={styles.status}
+        data-shows-all={showsAll || undefined}
         data-has-members={members.length > 1 || undefined}
         data-has-decision={decision !== undefined || undefined}
       >
@@ -103,16 +110,31 @@ export function RulesPanel() {
           })}
       </div>
       <BugPicker decision={decision} />
-      <div ref={body} className={styles.body}>
-        <RuleList
-          decision={decision}
-          showsDepartures={showsDepartures}
-          unsafe={unsafe}
-          nameOf={nameOf}
-          state={<MemberState member={member} />}
-          onChoose={(rule) => goToUse(rule, 'any')}
-        />
-      </div>
+      <section ref={body} className={styles.body} aria-label={texts.figure} tabIndex={showsAll ? undefined : 0}>
+        {showsAll && (
+          <RuleList
+            decision={decision}
+            showsDepartures={showsDepartures}
+            unsafe={unsafe}
+            nameOf={nameOf}
+            state={<MemberState member={member} />}
+            onChoose={(rule) => goToUse(rule, 'any')}
+          />
+        )}
+        {!showsAll && decision && <UsedRules decision={decision} main={inView} unsafe={unsafe} nameOf={nameOf} />}
+        {!showsAll && !decision && <CommonRules onChoose={goToCommonRule} />}
+      </section>
     </Panel>
+  );
+}
+
+function Option({ name, label }: { readonly name: 'showsAllRules' | 'showsDepartures'; readonly label: string }) {
+  const { pageState } = useApp();
+  const isOn = usePageState((page) => page[name]);
+  return (
+    <label className={styles.switch}>
+      <input type="checkbox" checked={isOn} onChange={() => pageState.setState({ [name]: !isOn })} />
+      {label}
+    </label>
   );
 }

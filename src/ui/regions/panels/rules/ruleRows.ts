@@ -12,6 +12,14 @@ import {
 } from '../../../../view/index.ts';
 import { SWITCH_TABLE } from '../../../components/unsafe/switchTable.ts';
 
+/** The sections in the figures' order, grouped into the columns of a wide list. */
+export const COLUMNS: readonly (readonly RuleSection[])[] = [
+  ['state', 'requestVote'],
+  ['appendEntries', 'installSnapshot'],
+  ['allServers', 'followers', 'candidates'],
+  ['leaders'],
+];
+
 export type Switches = readonly UnsafeSwitch[];
 
 export interface RuleRow {
@@ -36,14 +44,25 @@ export function ruleRows(
   unsafe: Switches,
   showsDepartures: boolean,
 ): RuleRow[] {
-  const rowOf = (rule: AnyRule): RuleRow => {
-    const use = decision?.uses.find((each) => each.rule === rule);
-    const removedBy = unsafe.filter((name) => rulesRemovedBy(name).includes(rule));
-    const outcome = use?.outcome === 'passed' && removedBy.length > 0 ? undefined : use?.outcome;
-    return { rule, isDeparture: rule in DEPARTURES, use, outcome, removedBy };
-  };
-  return RULE_SECTIONS[section]
-    .flatMap((rule) => [rule, ...DEPARTURE_IDS.filter((departure) => DEPARTURES[departure] === rule)])
-    .map(rowOf)
+  return rulesOf(section)
+    .map((rule) => rowOf(rule, decision, unsafe))
     .filter((row) => !row.isDeparture || showsDepartures || row.outcome === 'decided' || row.removedBy.length > 0);
+}
+
+/** The rules of a decision by section, in the order in which the member checked them. */
+export function usedSections(decision: Decision, unsafe: Switches): { section: RuleSection; rows: RuleRow[] }[] {
+  const rows = decision.uses.map(({ rule }) => rowOf(rule, decision, unsafe));
+  const sections = rows.flatMap(({ rule }) => COLUMNS.flat().filter((section) => rulesOf(section).includes(rule)));
+  return [...new Set(sections)].map((section) => ({ section, rows: rows.filter(({ rule }) => rulesOf(section).includes(rule)) }));
+}
+
+function rulesOf(section: RuleSection): AnyRule[] {
+  return RULE_SECTIONS[section].flatMap((rule) => [rule, ...DEPARTURE_IDS.filter((departure) => DEPARTURES[departure] === rule)]);
+}
+
+function rowOf(rule: AnyRule, decision: Decision | undefined, unsafe: Switches): RuleRow {
+  const use = decision?.uses.find((each) => each.rule === rule);
+  const removedBy = unsafe.filter((name) => rulesRemovedBy(name).includes(rule));
+  const outcome = use?.outcome === 'passed' && removedBy.length > 0 ? undefined : use?.outcome;
+  return { rule, isDeparture: rule in DEPARTURES, use, outcome, removedBy };
 }
