@@ -121,11 +121,11 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
         .getByRole('button', { name: /^Why\? put/ })
         .last(),
     ],
-    byKeyboard: () => fromOverview(button(/^put /)),
+    byKeyboard: () => fromOverview(button(/^put /), button(/^Why /)),
     async expectAnswer() {
-      const why = inspector.getByRole('region', { name: 'Why is this request waiting?' });
-      await expect(why).toContainText('2 acks (n2 and n3)');
-      await expect(why).toBeInViewport();
+      await expect(inspector.getByRole('heading', { name: /^Why .* waiting/ })).toBeVisible();
+      await expect(inspector.getByRole('row', { name: 'on disk' })).toHaveText([/^n3/, /^n2/]);
+      await expect(inspector.getByRole('row').last()).toBeInViewport();
     },
   });
 
@@ -145,17 +145,17 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   await advanceUntil(page, allAgree);
   const overwritten = button(/term 2.*put/i);
   await ask(page, 'why was this entry overwritten?', {
-    clicks: [logCell(page, 3, stuck), overwritten],
+    clicks: [logCell(page, 3, stuck), overwritten, button(/^Why .* discarded/)],
     async byKeyboard() {
       await tabTo(page, page.locator('[role="grid"] td[tabindex="0"]'));
       await page.keyboard.press('End');
       await page.keyboard.press('Enter');
       await press(page, overwritten);
+      await press(page, button(/^Why .* discarded/));
     },
     async expectAnswer() {
-      const why = inspector.getByRole('region', { name: 'Why was this entry overwritten?' });
-      await expect(why).toContainText('term 3');
-      await expect(why).toBeInViewport();
+      await expect(inspector.getByRole('heading', { name: /^Why .* discarded/ })).toBeVisible();
+      await expect(inspector.getByText(/term 3/).first()).toBeInViewport();
     },
   });
 
