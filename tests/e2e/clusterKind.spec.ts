@@ -64,7 +64,8 @@ test('Why? says that an isolated leader of etcd behaves unlike the paper’s, an
   await waitForPrompt(page);
   await advanceBy(page, 5 * SECOND);
   await page.getByTitle('Explain this in the inspector').click();
-  const note = page.getByRole('region', { name: 'What differs from the Raft paper here?' });
+  await page.getByRole('button', { name: 'What differs from the paper' }).click();
+  const note = page.getByRole('region', { name: 'What differs from the paper' });
   await expect(note).toContainText(`n${leader} would keep leading`);
   await note.getByRole('button', { name: 'Compare without PreVote and CheckQuorum' }).click();
   await expect(page.locator('[data-region="beside"]')).toContainText('PreVote off, CheckQuorum off');

@@ -161,22 +161,33 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
 
   // Term 2 is long over.
   const election = button('Why did n3 win term 2?');
-  const rival = button('Why did n3 win term 2 and not n2?');
   await ask(page, 'why did n3 win and not n2?', {
-    clicks: [...viewControls(page, 'inspector'), election, rival],
-    byKeyboard: () => fromOverview(election, rival),
+    clicks: [...viewControls(page, 'inspector'), election],
+    byKeyboard: () => fromOverview(election),
     async expectAnswer() {
-      await expect(inspector.locator('[data-why="election"]')).toContainText(/n3 timed out before n2.*n2’s timer/);
-      await expect(inspector.locator('[data-why="election"]')).toBeInViewport();
+      await expect(inspector.getByRole('row', { name: /^n2 .* later/ })).toBeInViewport();
+      await button('All causes').click();
+      await button('Why did n3 win term 2 and not n2?').click();
+      await expect(inspector.getByText(/n3 timed out before n2.*n2’s timer/)).toBeInViewport();
     },
   });
 
-  await test.step('Why? beside the headline explains the heal, and Back returns from a cause', async () => {
+  await test.step('Why? beside the headline keeps its answer during a rewind, and Back returns from a cause', async () => {
     const now = await inPage(page, (run) => run.playhead());
     await page.getByTitle('Explain this in the inspector').click();
-    const question = inspector.getByRole('heading', { name: 'Why is n2 in term 3?' });
+    const question = inspector.getByRole('heading', { name: /^Why was .* discarded\?/ });
     await expect(question).toBeVisible();
     await whileVisible(page, () => expectAccessible(page));
+    const events = inspector.getByTitle('Go to this moment');
+    const evidence = await events.allTextContents();
+    expect(evidence).toHaveLength(5);
+    await events.first().click();
+    await expect(events.first()).toHaveAttribute('aria-current', 'time');
+    expect(await inPage(page, (run) => run.playhead())).toBeLessThan(now);
+    await button('All causes').click();
+    await expect(inspector.getByTitle('Go to this cause').first()).toBeVisible();
+    await expect(events).toHaveText(evidence);
+    await button(/^as of/).click();
     await inspector.getByTitle('Go to this cause').first().click();
     expect(await inPage(page, (run) => run.playhead())).toBeLessThan(now);
     await button('Back').click();

@@ -24,6 +24,10 @@ for (const { name, width, height, presentation } of SCREENS) {
       await ready(page);
       expect(await view.evaluate((element) => element.scrollHeight - element.clientHeight), String(text)).toBe(0);
     }
+    async function expectAnswer(text: string | RegExp) {
+      await page.getByTitle('Explain this in the inspector').click();
+      await expectFit(text);
+    }
 
     // With this seed, n3 leads term 2.
     await page.setViewportSize({ width, height });
@@ -57,6 +61,7 @@ for (const { name, width, height, presentation } of SCREENS) {
       await click('Acknowledge');
       await expectFit('Direct effects');
       await page.keyboard.press('l');
+      await expectAnswer('A majority had stored it');
     });
 
     await test.step('a lost message, a partition and a link', async () => {
@@ -69,6 +74,8 @@ for (const { name, width, height, presentation } of SCREENS) {
       );
       await choose(/^n3 → n5 · AppendEntries.*entry/);
       await expectFit('It was lost');
+      await advanceBy(page, 300_000);
+      await expectAnswer('cut off from n3');
       await choose(/^Partition of/);
       await expectFit('Links that it cuts');
       await click('n1–n2');
@@ -86,6 +93,8 @@ for (const { name, width, height, presentation } of SCREENS) {
       await expectFit('its vote');
       await click('Its response');
       await expectFit('voteGranted');
+      await choose(/win term 3/);
+      await expectFit('made the majority');
     });
 
     await test.step('an AppendEntries that overwrites an entry, and both entries', async () => {
@@ -102,6 +111,7 @@ for (const { name, width, height, presentation } of SCREENS) {
       await expectFit('Other entries');
       await click(/^Term 2/);
       await expectFit('has the entry of term 3');
+      await expectAnswer('It never reached a majority');
     });
 
     await test.step('a crashed member', async () => {

@@ -164,7 +164,7 @@ test.each([
   const advice = `${verdict(frame)?.replace('certain: ', '')} ${repair}`;
   const card = pageSentences(frame, ['needed']).map(([, sentence]) => plain(sentence));
   expect(card.join(' ')).toBe(`No leader can be elected ${advice}`);
-  for (const type of ['noElection', 'firstTimer', 'quorum', 'role', 'call'] as const)
+  for (const type of ['noElection', 'noLeader', 'quorum', 'role', 'call'] as const)
     expect(why(cluster, { type, member: 2, call: 9 }).join(' ')).toContain(advice);
   expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To fix this, ${repairInHint}`));
   for (const claim of new Map(claimsOf(frame).map((each) => [JSON.stringify(each), each])).values())

@@ -7,7 +7,7 @@ import { names, quorum } from './whyWording.ts';
 const FAILURES = { logBehind: '有节点因它的日志太旧而拒绝', leaderAlive: '有节点还在等原来的 Leader', tooFewVotes: '没拿到多数票' };
 
 const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
-  neverAnswered: ['etcd 在应用日志时才响应写入，而这条日志再也无法提交。', '客户端得不到通知，只能等到超时。'],
+  neverAnswered: ['etcd 在应用日志时才响应写入，而这个条目再也无法提交。', '客户端得不到通知，只能等到超时。'],
   neverResent: ['节点无法知道转发出去的写入是否已进入 Leader 的日志。', '重发可能导致执行两次，所以 etcd 只让请求超时。'],
   needsLeader: ['写入和线性一致读都需要 Leader，而只有多数派才能选出 Leader。', '节点会保留请求，直到得知 Leader 或请求超时。'],
   readNeedsMajority: ['线性一致读要等多数派确认 Leader 的身份，因为可能已有新 Leader 接受了新的写入。'],
@@ -34,12 +34,12 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     if (stored.members.length === 1) return [`${holders} 已将它落盘；${holders} 是唯一的投票节点，自己就是多数派。`];
     return [
       `多数派（${holders}）已将它落盘。`,
-      isLasting ? '任意两个多数派必有交集，所以之后的每一任 Leader 都会有这条日志。' : '',
+      isLasting ? '任意两个多数派必有交集，所以之后的每一任 Leader 都会有这个条目。' : '',
     ];
   },
   lacksMajority: ({ stored }) => [
     `日志要在多数派落盘后才能提交，而${quorum(stored)}。`,
-    '在此之前，没有这条日志的节点仍可能当选并覆盖它。',
+    '在此之前，没有这个条目的节点仍可能当选并覆盖它。',
   ],
   neverCommitted({ wasOnMajority, isOverwritten }) {
     if (wasOnMajority) return ['它曾复制到多数派，但 Leader 只能靠数副本提交本任期的日志。', '所以没有它的节点仍能当选。'];
@@ -65,7 +65,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   ],
   wonCampaign({ winner, start }, { name }) {
     const who = name(winner);
-    const votes = `多数节点确认 ${who} 的日志不比自己的旧。`;
+    const votes = `多数派确认 ${who} 的日志不比自己的旧。`;
     if (start === 'alone') return [`${who} 是唯一的投票节点，自己的一票就是多数。`];
     if (typeof start === 'object')
       return [`${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause]}。`, votes];
@@ -94,8 +94,8 @@ export const evidenceTexts: typeof english = {
   timeoutLength: '选举超时',
   timeLeft: '剩余时间',
   timer: '计时器到期',
-  lastEntry: '最后一条日志',
-  vote: (isPreVote) => (isPreVote ? '预投票' : '投票'),
+  lastEntry: '最后的条目',
+  vote: (isPreVote) => (isPreVote ? 'PreVote' : '投票'),
   timeout: (time) => (time === 0 ? '手动触发' : `${duration(time)} 后`),
   lag: (time) => (time === 0 ? '同时' : `${time > 0 ? '晚' : '早'} ${duration(Math.abs(time))}`),
   leader: '原 Leader',

@@ -94,6 +94,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
   const hasChanges = !isAuthored && subject?.region !== 'quorumCard' && !requests.some(({ keepsCard }) => keepsCard);
   const desktop = chooseLayout({
+    hasQuestion: opened.selected?.type === 'question',
     ...surroundings,
     drawn,
     subject,

@@ -16,6 +16,8 @@ export interface LayoutInput {
   readonly storeNeeds?: LessonView['storeNeeds'];
   /** The panel that was opened last. */
   readonly panel: PanelId | undefined;
+  /** The selected item is a question. */
+  readonly hasQuestion?: boolean;
   readonly isConsoleOpen: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
@@ -58,6 +60,13 @@ export function hasPanelColumn({
   return text === undefined && width >= (isPresentationMode ? 2400 : 1600);
 }
 
+/** The height of the lowest window in which this panel stands below the view, px. The inspector's content must not scroll. */
+function minHeightBelowView({ isPresentationMode, view, hasQuestion }: LayoutInput, panel: PanelId | undefined): number {
+  // Every view but the log takes half of the column.
+  if (panel === 'inspector' && (isPresentationMode || (hasQuestion && view !== 'log'))) return 800;
+  return isPresentationMode ? 680 : 600;
+}
+
 export function chooseLayout(input: LayoutInput): DesktopLayout {
   const { width, height, drawn, subject, view, panel, maximized } = input;
   const text = width >= (height < LOW_HEIGHT ? 900 : 1000) ? input.text : undefined;
@@ -65,14 +74,14 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && view !== 'store';
   const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const hasView = view !== 'log' || (drawn.log && !isLogBelowStage) || drawn.card;
-  const isLowForPanel = !hasPanelColumn(input) && height < (input.isPresentationMode ? 800 : 600);
+  const isLowForPanel = !hasPanelColumn(input) && height < minHeightBelowView(input, 'inspector');
 
   function placePanels(): DesktopLayout['panels'] {
     if (!hasView) return 'instead';
     if (hasPanelColumn(input)) return 'beside';
     if (subject?.needsLog || height >= TALL_HEIGHT) return 'below';
     // The server log does not refer to the view, and a subject gets all the room.
-    return isLowForPanel || panel === 'memberLog' || panel === subject?.region ? 'instead' : 'below';
+    return height < minHeightBelowView(input, panel) || panel === 'memberLog' || panel === subject?.region ? 'instead' : 'below';
   }
   const panels = panel && placePanels();
 

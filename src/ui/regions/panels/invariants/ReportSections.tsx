@@ -2,7 +2,7 @@
 import type { InvariantReport } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
-import { useFollowCause } from '../inspector/why/useFollowCause.ts';
+import { useFollowCause } from '../inspector/parts/useFollowCause.ts';
 import shared from '../shared/List.module.css';
 import styles from './Invariants.module.css';
 import { useViolationTexts } from './useViolationTexts.ts';

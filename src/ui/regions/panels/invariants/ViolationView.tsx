@@ -10,7 +10,7 @@ import { useRun, useRunState } from '../../../core/hooks.ts';
 import { annotationsAt } from '../../../core/run/annotationNavigation.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 import { compareRestored } from '../../../session/comparison/compareRestored.ts';
-import { useFollowCause } from '../inspector/why/useFollowCause.ts';
+import { useFollowCause } from '../inspector/parts/useFollowCause.ts';
 import styles from './Invariants.module.css';
 import { useViolationTexts } from './useViolationTexts.ts';
 

@@ -5,7 +5,7 @@ import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useTimedFrame } from '../../../core/hooks.ts';
-import { useFollowCause } from '../../panels/inspector/why/useFollowCause.ts';
+import { useFollowCause } from '../../panels/inspector/parts/useFollowCause.ts';
 import shared from '../../panels/shared/List.module.css';
 import { ExpandedWhy } from './ExpandedWhy.tsx';
 import { LeaseClient } from './LeaseClient.tsx';

@@ -12,9 +12,9 @@ import { messageNameOf } from '../message/messageName.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, LinkButton, Note } from '../parts/parts.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import { Why } from '../why/Why.tsx';
 
 const MAX_EFFECTS = 10;

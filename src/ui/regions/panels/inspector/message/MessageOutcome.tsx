@@ -7,8 +7,8 @@ import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useActivity, useFrame, useRun } from '../../../../core/hooks.ts';
 import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { LinkButton } from '../parts/parts.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import { Effect } from './MessageHandling.tsx';
 
 interface OutcomeProps {

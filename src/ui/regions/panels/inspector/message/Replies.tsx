@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import type { MessageDetails, MessageName } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { LinkButton } from '../parts/parts.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import { messageNameOf } from './messageName.ts';
 
 export function ResponseLink({

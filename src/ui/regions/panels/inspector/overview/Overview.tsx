@@ -23,9 +23,9 @@ import { describeFlight } from '../../../stage/canvas/FlightTooltip.tsx';
 import { memberPairs } from '../../../stage/geometry/layout.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import { WhyLink } from '../why/WhyLink.tsx';
 
 const MAX_MESSAGES = 8;

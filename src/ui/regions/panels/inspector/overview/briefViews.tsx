@@ -18,10 +18,10 @@ import { formatClock } from '../../../../core/format/formatTime.ts';
 import { usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Code, Field, Fields, InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import { WhyLink } from '../why/WhyLink.tsx';
 import { FlightList } from './Overview.tsx';
 

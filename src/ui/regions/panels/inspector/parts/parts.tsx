@@ -2,8 +2,8 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
-import { useFollowCause } from '../why/useFollowCause.ts';
 import styles from './parts.module.css';
+import { useFollowCause } from './useFollowCause.ts';
 
 interface SectionProps {
   readonly title: string;

@@ -4,7 +4,7 @@ import type { RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
 import { LinkButton, Note, Table } from '../parts/parts.tsx';
-import { useFollowCause } from '../why/useFollowCause.ts';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import styles from './Request.module.css';
 
 /** A part of the bar that has this share of the time also shows its name. */

@@ -5,8 +5,8 @@ import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../.
 import { Button } from '../../../../components/Button.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { Pending } from '../parts/Pending.tsx';
+import { useFollowCause } from '../parts/useFollowCause.ts';
 import { useAnswerAt } from './useAnswer.ts';
-import { useFollowCause } from './useFollowCause.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 import styles from './Why.module.css';
 

@@ -5,9 +5,10 @@ import type { WhySubject } from '../../../../../view/index.ts';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
 import { useRunState } from '../../../../core/hooks.ts';
 import { LinkButton } from '../parts/parts.tsx';
+import { useAsk } from '../parts/useFollowCause.ts';
+import { RuleCitation } from './AllCauses.tsx';
 import { EvidenceView } from './EvidenceView.tsx';
 import { useAnswer } from './useAnswer.ts';
-import { useAsk } from './useFollowCause.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 import styles from './Why.module.css';
 
@@ -21,7 +22,9 @@ export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
   return (
     <section className={styles.why} aria-labelledby={headingId} data-why={subject.type}>
       <h4 id={headingId}>{texts.question(answer.question)}</h4>
-      <p>{texts.answer(answer.summary)}</p>
+      <p>
+        {texts.answer(answer.summary)} <RuleCitation rule={answer.summary[0]?.rule} />
+      </p>
       <EvidenceView evidence={answer.evidence} onSeek={ask} />
       <p>
         <LinkButton onClick={() => ask()}>{texts.labels.allCauses}</LinkButton>

@@ -5,7 +5,7 @@ import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun } from '../../../../core/hooks.ts';
 import { useShortcut } from '../../../../core/keyboardShortcuts.ts';
-import { backStackOf, goBack, keepFocusInPanel } from './backStack.ts';
+import { backStackOf, goBack, keepFocusInPanel } from '../parts/backStack.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 
 /** Renders nothing until a link has been followed. */

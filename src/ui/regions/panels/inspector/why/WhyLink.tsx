@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import type { WhySubject } from '../../../../../view/index.ts';
 import { LinkButton } from '../parts/parts.tsx';
+import { useAsk } from '../parts/useFollowCause.ts';
 import { useAnswer } from './useAnswer.ts';
-import { useAsk } from './useFollowCause.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 
 export function WhyLink({ subject }: { readonly subject: WhySubject }): ReactNode {
