@@ -24,6 +24,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   readNeedsMajority: [
     'A linearizable read waits until a majority confirms the leader, because a newer leader may have newer writes.',
   ],
+  readsAfterConfirmation: [
+    'A majority first confirmed the leader, so its commit index, the read index, covered every finished write.',
+    'The member read its own store once it had applied that index.',
+  ],
   retriesEndpoints: [
     'A client connects only to the endpoints that it was given, whatever other members are running.',
     'It keeps trying them until its timeout.',
@@ -70,7 +74,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
       'It never reached a majority, so a member without it could be elected.',
       isOverwritten
         ? 'A follower gives up entries that conflict with its leader’s.'
-        : 'That leader has committed a conflicting log, and a commit is final.',
+        : 'A later leader has committed a conflicting log, and a commit is final.',
     ];
   },
   leaderAppended({ leader, index, holders }, w) {

@@ -11,6 +11,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   neverResent: ['节点无法知道转发出去的写入是否已进入 Leader 的日志。', '重发可能导致执行两次，所以 etcd 只让请求超时。'],
   needsLeader: ['写入和线性一致读都需要 Leader，而只有多数派才能选出 Leader。', '节点会保留请求，直到得知 Leader 或请求超时。'],
   readNeedsMajority: ['线性一致读要等多数派确认 Leader 的身份，因为可能已有新 Leader 接受了新的写入。'],
+  readsAfterConfirmation: [
+    '多数派先确认了 Leader 的身份，所以它的 commit index（即 read index）包含所有已完成的写入。',
+    '节点应用到这个索引之后，才读取自己的存储。',
+  ],
   retriesEndpoints: ['客户端只连接指定给它的 endpoint，不管其他节点是否在运行。', '它会一直重试，直到超时。'],
   pauseLooksSlow: ['暂停的进程不会断开连接，看起来只是很慢。', '请求会一直在那里排队。'],
   countsAllVoters: ['多数派按全部投票节点计算，没有响应的也算在内。', '它们可能只是网络不通，而两组节点绝不能各自提交。'],

@@ -102,6 +102,11 @@ function summarizeSuccess(context: WhyContext, events: readonly CausalEvent[], r
   const steps = events.filter(({ kind }) => ['arrival', 'readIndex', 'readConfirmed'].includes(kind));
   const rows = steps.slice(-3).map((event) => rowOf(log, event));
   const trigger = causeOf(log, response);
+  if (followsRaft(context) && steps.some(({ kind }) => kind === 'readConfirmed'))
+    return {
+      summary: [{ type: 'principle', name: 'readsAfterConfirmation' }],
+      evidence: eventEvidence([...rows, rowOf(log, response)]),
+    };
   if (trigger?.kind !== 'arrival' || response.response?.type !== 'range') return { evidence: eventEvidence(rows) };
   const cluster = clusterStateAt(source, response.at);
   const fault = requestFaults(cluster, 'MsgApp', cluster.model.frame.lastLeader, [response.member])?.cause;

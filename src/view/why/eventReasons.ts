@@ -58,14 +58,11 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
       };
     case 'peerMessage':
       return { type: 'peerSent', from: event.from, to: event.to };
-    case 'receive':
-      return {
-        type: 'received',
-        from: event.from,
-        to: event.to,
-        message: event.message.type,
-        use: mainUse(decisionOf(event, log)),
-      };
+    case 'receive': {
+      const decision = mainUse(decisionOf(event, log));
+      if (event.check.type === 'dropped' && decision !== undefined) return { type: 'decided', member: event.to, use: decision };
+      return { type: 'received', from: event.from, to: event.to, message: event.message.type, use: decision };
+    }
     case 'peerReceive':
       return { type: 'peerReceived', from: event.from, to: event.to };
     case 'loss': {

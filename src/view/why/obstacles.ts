@@ -24,7 +24,7 @@ import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
 import type { Unavailability } from './evidence.ts';
-import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
+import { type FaultInEffect, faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
 import type { QuorumCount, Reason, ReasonOf } from './reasons.ts';
 
 /** The request for which a member in each role needs a quorum of responses. */
@@ -99,7 +99,11 @@ export function requestFaults(
   member: number,
   others: readonly number[],
 ): StatusReasons | undefined {
-  return faultStatus(faultsAffecting(cluster, (model) => others.map((other) => responds(model, request, member, other))));
+  return faultStatus(faultsSilencing(cluster, request, member, others));
+}
+
+function faultsSilencing(cluster: ClusterState, request: RaftRequest, member: number, others: readonly number[]): FaultInEffect[] {
+  return faultsAffecting(cluster, (model) => others.map((other) => responds(model, request, member, other)));
 }
 
 /** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
@@ -119,11 +123,15 @@ export function missingQuorum(
   const peers = peersOf(cluster, member);
   const reached = countAmong(state, peers);
   const missing = voters.filter((voter) => !reached.members.includes(voter));
-  const causeOfMissing = () => requestFaults(cluster, request, member, missing)?.cause ?? removalOf(cluster, missing);
+  const faults = missing.length === 0 ? [] : faultsSilencing(cluster, request, member, missing);
+  const cause = faults.at(-1)?.action ?? removalOf(cluster, missing);
   if (!reached.isMet) {
     const isOneWay = frame.members.some((voter) => missing.includes(voter.ordinal) && hears(frame, voter, own));
     const blocked = frame.members.filter((voter) => missing.includes(voter.ordinal) && isBlocked(frame, voter));
-    const status: StatusReasons = { reasons: [{ type: 'noQuorum', member, reached, isOneWay }], cause: causeOfMissing() };
+    // The chain of causes leads to a single action, so the faults of several actions are listed.
+    const hasSeveralCauses = faults.some(({ action }) => action.id !== cause?.id);
+    const listed = (hasSeveralCauses && faultStatus(faults)?.reasons) || [];
+    const status: StatusReasons = { reasons: [{ type: 'noQuorum', member, reached, isOneWay }, ...listed], cause };
     return withSlowDisk(cluster, countAmong(state, blocked).members, status);
   }
   const accepting = countAmong(
@@ -133,7 +141,7 @@ export function missingQuorum(
   if (own.role === 'leader' && !accepting.isMet && guarantees(cluster.model, 'termCheck') && !mayCommitInTerm(cluster.model, own)) {
     const ahead = reached.members.filter((voter) => !accepting.members.includes(voter));
     const isUnanswered = membersIgnoring(cluster.model, own).length > 0;
-    return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting, isUnanswered }], cause: causeOfMissing() };
+    return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting, isUnanswered }], cause };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
   return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);

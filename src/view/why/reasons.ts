@@ -195,6 +195,7 @@ export type Principle =
   | 'neverResent'
   | 'needsLeader'
   | 'readNeedsMajority'
+  | 'readsAfterConfirmation'
   | 'retriesEndpoints'
   | 'pauseLooksSlow'
   | 'countsAllVoters'

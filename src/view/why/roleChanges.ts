@@ -6,7 +6,7 @@ import { faultBehind, repairOf } from './causes.ts';
 import { clusterStateAt, isWin, votersOf, type WhyContext } from './clusterState.ts';
 import { electionOf } from './election.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
-import { eventEvidence, rowOf } from './evidence.ts';
+import { datedRow, type EventRow, eventEvidence, rowOf } from './evidence.ts';
 import { missingQuorum } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 import type { PartialAnswer, RoleChange } from './subject.ts';
@@ -37,7 +37,8 @@ export function explainRoleChange(context: WhyContext, member: number, change: R
   if (cause?.kind === 'timer') {
     const heard = cause.timer === 'election' && cause.lead !== 0 && !cause.isForced ? log.get(cause.resetBy) : undefined;
     const outcome: Reason = { type: 'roleChanged', member, term, role: event.after.role, occurredAt: event.at };
-    const evidence = eventEvidence([faultBehind(context, event), rowOf(log, heard), { at: event.at, reason: outcome }]);
+    const faults = [faultBehind(context, event), ...(cause.timer === 'checkQuorum' ? quorumFaults(context, cause) : [])];
+    const evidence = eventEvidence([{ at: event.at, reason: outcome }, rowOf(log, heard), ...faults]);
     return { ...answer, summary: [reasonOf(log, change === 'campaigns' ? cause : event)], evidence };
   }
   const previous = log.lastRoleChange(member, event.at, 'any');
@@ -49,6 +50,14 @@ export function explainRoleChange(context: WhyContext, member: number, change: R
   if (change !== 'follows') return answer;
   const summary: Reason[] = [{ type: 'principle', name: 'followsHeartbeat' }];
   return { ...answer, summary, evidence: eventEvidence([rowOf(log, previous), ...rows]) };
+}
+
+/** The faults that together made a leader's quorum check fail. */
+function quorumFaults({ source }: WhyContext, check: EventOf<'timer'>): readonly (EventRow | undefined)[] {
+  const cluster = clusterStateAt(source, check.at);
+  const state = cluster.members.get(check.member);
+  const obstacle = state && missingQuorum(cluster, state, 'MsgHeartbeat');
+  return obstacle?.reasons.map(datedRow) ?? [];
 }
 
 /** Undefined if the member has not campaigned for that term. */

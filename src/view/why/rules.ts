@@ -67,6 +67,7 @@ const PRINCIPLE_RULES: Readonly<Record<Principle, AnyRule | CitedTopic>> = {
   neverResent: 'retries',
   needsLeader: 'forwarding',
   readNeedsMajority: 'readIndex',
+  readsAfterConfirmation: 'readIndex',
   retriesEndpoints: 'etcd',
   pauseLooksSlow: 'etcd',
   followsHeartbeat: 'leaderFound',

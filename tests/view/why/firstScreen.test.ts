@@ -60,7 +60,7 @@ it('follows two writes in a minority until they are discarded', () => {
   pass(cluster, 6 * SECOND);
   expect(screen(cluster, { type: 'entry', term: 1, index: 3 })).toMatchInlineSnapshot(`
     "Why can y = 3 never be committed?
-    It never reached a majority, so a member without it could be elected. That leader has committed a conflicting log, and a commit is final.
+    It never reached a majority, so a member without it could be elected. A later leader has committed a conflicting log, and a commit is final.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 3; only n1 and n2 stored it.
     n3 won term 2 without it, and committed entry 2."
@@ -111,6 +111,37 @@ it('says why a read waits at a leader that is cut off', () => {
     n1 reaches no other voter, but a quorum is 3 of 5. A linearizable read waits until a majority confirms the leader, because a newer leader may have newer writes.
     Partition: n1 cut off from the others"
   `);
+});
+
+it('says why a linearizable read at a follower is up to date', () => {
+  const cluster = ledByN1();
+  ask(cluster, get('a'), [2]);
+  pass(cluster, SECOND);
+  expect(screen(cluster)).toMatchInlineSnapshot(`
+    "Why did “get a” get this result?
+    A majority first confirmed the leader, so its commit index, the read index, covered every finished write. The member read its own store once it had applied that index.
+    The request arrived at n2.
+    n2 requested a read index.
+    n2 got read index 1.
+    n2 served the read."
+  `);
+});
+
+it('says what became of requests without a majority, and lists every fault that took it away', () => {
+  const cluster = ledByN1();
+  for (const member of [3, 4, 5]) {
+    act(cluster, { type: 'crash', member });
+    pass(cluster, 10 * MILLISECOND);
+  }
+  pass(cluster, 3 * SECOND);
+  const forwarded = ask(cluster, put('b', '2'), [2]);
+  pass(cluster, 3 * SECOND);
+  expect(screen(cluster, { type: 'call', call: forwarded })).toContain('n1 dropped the request: it knew no leader.');
+  const call = ask(cluster, put('a', '1'), [2]);
+  pass(cluster, SECOND);
+  const crashes = 'n3 crashed\nn4 crashed\nn5 crashed';
+  expect(screen(cluster, { type: 'call', call })).toContain(crashes);
+  expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toContain(crashes);
 });
 
 it('follows an election from the timers to the old leader’s return', () => {
