@@ -11,7 +11,7 @@ import { retryDelayMs } from './writeQueue.ts';
 import { reportWrite } from './writeStatus.ts';
 
 const POLL_INTERVAL_MS = 400;
-/** If only time has advanced, it is saved at this interval, because a reload can replay it. */
+/** If only the time changes, in playback or in a drag, it is saved at this interval, because a reload can replay it. */
 const TIME_INTERVAL_MS = 2_000;
 /** A new checkpoint is due after this many trace rows, about half a second of replay. */
 const MAX_REPLAYED_ROWS = 20_000;
@@ -56,10 +56,11 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function poll(): void {
     const run = runToSave();
-    const { phase, playing, annotations } = run.state();
+    const { phase, playing, isScrubbing, annotations } = run.state();
     const context = contextOf(run);
     const { sessions, history } = context;
-    if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
+    const isMoving = playing || isScrubbing;
+    if (!isMoving || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
     const now = [
       run,
       phase,
