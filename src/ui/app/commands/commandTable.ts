@@ -105,7 +105,10 @@ const teach: CommandGroup = ({ app, messages }) => {
       id: 'rules',
       text: text.rulesPanel,
       keys: PANEL_KEYS.rules,
-      run: () => app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' }),
+      run() {
+        app.pageState.setState({ showsAllRules: true });
+        app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' });
+      },
     },
     !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
     !isPhone(app) &&
