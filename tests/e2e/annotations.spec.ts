@@ -1,10 +1,12 @@
 /** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
+
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
 import { actionButton, linkField, openShare, undoButton, whenAutosaving } from './navigation.ts';
+import { pointersOf } from './pointers.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -130,8 +132,13 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   expect(await playhead(page)).toBeLessThan(first);
   await page.keyboard.press('Control+z');
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
-  await mark.click();
-  expect(await playhead(page)).toBe(first);
+  // A pen that slips has still tapped the note, and does not move it.
+  const { pen } = await pointersOf(page);
+  await pen.down({ x: box.x + 8, y: box.y + 4 });
+  await pen.move({ x: box.x + 14, y: box.y + 10 });
+  await pen.up();
+  await expect.poll(() => playhead(page)).toBe(first);
+  await expect(mark).toHaveAttribute('data-time', String(first));
   // Delete it, and undo.
   await page.keyboard.press('m');
   await page.getByRole('button', { name: 'Delete' }).click();

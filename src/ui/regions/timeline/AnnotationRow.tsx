@@ -5,10 +5,11 @@ import type { Mark } from '../../../workers/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
-import { startDrag } from '../../core/drag.ts';
+import { startDrag, TOUCH_TOLERANCE } from '../../core/drag.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useArrangement, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo, shownTime } from '../../core/run/annotationNavigation.ts';
+import { createScrub } from '../../core/run/movePlayhead.ts';
 import { localize, withAnnotation } from '../annotations/annotationHelpers.ts';
 import styles from './AnnotationRow.module.css';
 import { PIN_WIDTH, type Plot, timeOf, xOf } from './geometry.ts';
@@ -53,24 +54,22 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
     scheduler.wake();
   };
   const onPointerDown = ({ currentTarget, nativeEvent }: PointerEvent<HTMLElement>, mark: Mark) => {
-    const playhead = run.playhead();
+    const scrub = createScrub(run, scheduler, () => plot.current && onPlot.current?.(plot.current));
     let to: number | undefined;
     startDrag(currentTarget, nativeEvent, {
+      tolerance: nativeEvent.pointerType === 'mouse' ? undefined : TOUCH_TOLERANCE,
       onMove({ clientX }) {
         if (plot.current === undefined || row.current === null) return;
         // Previews the target time during the drag.
-        run.seek(Math.round(timeOf(plot.current, clientX - row.current.getBoundingClientRect().left)));
+        scrub.moveTo(timeOf(plot.current, clientX - row.current.getBoundingClientRect().left));
         to = shownTime(run);
         currentTarget.style.translate = `${xOf(plot.current, to)}px`;
-        scheduler.wake();
       },
-      onDrop: () => to !== undefined && move(mark, to),
-      onCancel() {
-        if (to === undefined) return;
-        run.seek(playhead);
-        if (plot.current !== undefined) onPlot.current?.(plot.current);
-        scheduler.wake();
+      onDrop() {
+        scrub.drop();
+        if (to !== undefined) move(mark, to);
       },
+      onCancel: scrub.cancel,
     });
   };
   const move = (mark: Mark, to: number) => {
