@@ -62,6 +62,10 @@ for (const { name, width, height, presentation } of SCREENS) {
       await expectFit('Direct effects');
       await page.keyboard.press('l');
       await expectAnswer('A majority had stored it');
+      // The answer has no room below the Store, so the Store's tab closes it.
+      await openView(page, 'store');
+      await openView(page, 'log');
+      await openView(page, 'inspector');
     });
 
     await test.step('a lost message, a partition and a link', async () => {

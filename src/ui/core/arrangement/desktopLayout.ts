@@ -33,6 +33,8 @@ export interface DesktopLayout {
   readonly panels: 'below' | 'instead' | 'beside' | undefined;
   /** The inspector would take the view's place. */
   readonly isLowForPanel: boolean;
+  /** An answer is open, and would take the place of any view but the log. */
+  readonly isLowForAnswer: boolean;
   /** Beside a task, the cluster lacks width more than height, so its quick actions take two rows. */
   readonly hasTwoActionRows: boolean;
   readonly isLogBelowStage: boolean;
@@ -47,6 +49,8 @@ export function isStoreColumn(column: DesktopLayout['column']): boolean {
 /** The heights of a low and of a tall window, px. */
 const LOW_HEIGHT = 560;
 export const TALL_HEIGHT = 850;
+/** From this height of the window, the inspector fits below every view, px. */
+const INSPECTOR_HEIGHT = 800;
 
 /** The log of more members leaves the cluster above it too little height. */
 export const MAX_MEMBERS_ABOVE_LOG = 3;
@@ -63,7 +67,7 @@ export function hasPanelColumn({
 /** The height of the lowest window in which this panel stands below the view, px. The inspector's content must not scroll. */
 function minHeightBelowView({ isPresentationMode, view, hasQuestion }: LayoutInput, panel: PanelId | undefined): number {
   // Every view but the log takes half of the column.
-  if (panel === 'inspector' && (isPresentationMode || (hasQuestion && view !== 'log'))) return 800;
+  if (panel === 'inspector' && (isPresentationMode || (hasQuestion && view !== 'log'))) return INSPECTOR_HEIGHT;
   return isPresentationMode ? 680 : 600;
 }
 
@@ -75,6 +79,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const hasView = view !== 'log' || (drawn.log && !isLogBelowStage) || drawn.card;
   const isLowForPanel = !hasPanelColumn(input) && height < minHeightBelowView(input, 'inspector');
+  const isLowForAnswer = panel === 'inspector' && input.hasQuestion === true && !hasPanelColumn(input) && height < INSPECTOR_HEIGHT;
 
   function placePanels(): DesktopLayout['panels'] {
     if (!hasView) return 'instead';
@@ -103,7 +108,17 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     return column === 'timeline' && isViewAlone ? 'timelineBelowStage' : 'columns';
   }
   const hasTwoActionRows = text !== undefined && height >= LOW_HEIGHT;
-  return { grid: chooseGrid(), text, column, panels, isLowForPanel, hasTwoActionRows, isLogBelowStage, storeHeight };
+  return {
+    grid: chooseGrid(),
+    text,
+    column,
+    panels,
+    isLowForPanel,
+    isLowForAnswer,
+    hasTwoActionRows,
+    isLogBelowStage,
+    storeHeight,
+  };
 }
 
 /** The Store has a header, px. Its chart needs room for the ruler, a prefix and a request, and for each line, em. */

@@ -134,7 +134,8 @@ function showRegion(region: 'stage' | ViewId, { isPhone, maximized, desktop }: A
   // The tabs share a place, which stays maximized when they are switched.
   const isPanelTab = desktop.panels === 'instead';
   const staysMaximized = maximized === (isPanelTab ? 'panel' : 'view');
-  return { view: region, maximized: staysMaximized ? 'view' : undefined, ...(isPanelTab && { panels: [] }) };
+  const wouldBeCovered = isPanelTab || (desktop.isLowForAnswer && region !== 'log');
+  return { view: region, maximized: staysMaximized ? 'view' : undefined, ...(wouldBeCovered && { panels: [] }) };
 }
 
 function showPanel(panel: PanelId, shown: Arrangement): Partial<Opened> {
