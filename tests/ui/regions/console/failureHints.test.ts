@@ -117,3 +117,12 @@ it.each(['stop 3,4,5', 'isolate 1'])('says once that a change of members is a wr
   const hints = lines.flatMap((line) => (line.kind === 'hint' ? format(line.hint) : []));
   expect(hints.join().match(/is a write/g)).toHaveLength(1);
 });
+
+it('says once that a write in a minority is lost', async () => {
+  const { type, consoles } = openCluster(5);
+  await type('fault split 1,3');
+  await type('put a 1', 6);
+  const lines = consoles.getState().tabs[0]?.session.lines ?? [];
+  const hints = lines.flatMap((line) => (line.kind === 'hint' ? format(line.hint) : []));
+  expect(hints.join().match(/write (?:is|was) lost/g)).toHaveLength(1);
+});
