@@ -25,10 +25,10 @@ export function formatEvidenceTable(messages: Messages, evidence: TableEvidence,
     if (timer === 'leader') return texts.leader;
     return 'lag' in timer ? texts.lag(timer.lag) : texts.timeout(timer.timeout);
   }
-  function voteText({ member, vote, isDecisive }: BallotRow): string {
+  function voteText({ member, vote, weight }: BallotRow): string {
     if (vote === undefined) return texts.noVote;
     if (typeof vote === 'string') return { ...absences, ...texts.refusals }[vote];
-    return vote === member ? texts.forItself : texts.forMember(name(vote), isDecisive);
+    return vote === member ? texts.forItself : texts.forMember(name(vote)) + (weight ? texts.weights[weight] : '');
   }
 
   const lastText = ({ last }: BallotRow) => (last ? texts.position(last.index, last.term) : '');
@@ -37,11 +37,14 @@ export function formatEvidenceTable(messages: Messages, evidence: TableEvidence,
       columns: [texts.member, texts.timeoutLength, texts.timeLeft],
       rows: evidence.rows.map(({ member, timeout, left }) => [name(member), duration(timeout), duration(left)]),
     };
-  if (evidence.type === 'ballots')
+  if (evidence.type === 'ballots') {
+    // No timer plays a part in a handover.
+    const ifTimed = (text: string) => (evidence.rows[0]?.timer === undefined ? [] : [text]);
     return {
-      columns: [texts.member, texts.timer, texts.lastEntry, texts.vote(evidence.isPreVote)],
-      rows: evidence.rows.map((row) => [name(row.member), timerText(row), lastText(row), voteText(row)]),
+      columns: [texts.member, ...ifTimed(texts.timer), texts.lastEntry, texts.vote(evidence.isPreVote)],
+      rows: evidence.rows.map((row) => [name(row.member), ...ifTimed(timerText(row)), lastText(row), voteText(row)]),
     };
+  }
   const count = evidence.rows.some(({ obstacle }) => obstacle) ? 3 : 2;
   return {
     columns: [texts.member, texts.entry(evidence.index), texts.obstacle].slice(0, count),

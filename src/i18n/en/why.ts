@@ -95,6 +95,7 @@ function question(query: WhyQuestion, { name }: Wording): string {
       return 'Why is no leader elected?';
     case 'noMajority':
       return 'Why is there no majority?';
+    case 'firstTimer':
     case 'noLeader':
       return 'Why has no leader been elected yet?';
     case 'compare':

@@ -3,9 +3,9 @@ import type { ReasonOf, SummaryReason } from '../../view/index.ts';
 import { duration, names, quorum, type Sentences, type SentenceTable } from './whyWording.ts';
 
 const FAILURES = {
-  logBehind: 'a voter found its log too old',
-  leaderAlive: 'a voter had not given up on the old leader',
-  tooFewVotes: 'got no majority',
+  logBehind: (voters: string) => `${voters} found its log too old`,
+  leaderAlive: (voters: string) => `${voters} had not yet given up on the old leader`,
+  tooFewVotes: () => 'got no majority',
 };
 
 const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
@@ -21,12 +21,16 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     'Every write and every linearizable read needs a leader, and only a majority can elect one.',
     'A member holds the request until it knows a leader, or until the timeout.',
   ],
+  needsOwnLeader: [
+    'The cluster has a leader, but this member does not know of it.',
+    'Every write and every linearizable read goes through the leader, so the member holds the request until it hears from one.',
+  ],
   readNeedsMajority: [
     'A linearizable read waits until a majority confirms the leader, because a newer leader may have newer writes.',
   ],
   readsAfterConfirmation: [
-    'A majority first confirmed the leader, so its commit index, the read index, covered every finished write.',
-    'The member read its own store once it had applied that index.',
+    'A majority first confirmed that the leader still led, so its commit index covered every finished write.',
+    'The member got that index as its read index, and read its own store once it had applied it.',
   ],
   retriesEndpoints: [
     'A client connects only to the endpoints that it was given, whatever other members are running.',
@@ -35,7 +39,7 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   pauseLooksSlow: ['A paused process keeps its connections open, so it looks like a slow one.', 'The request stays queued there.'],
   countsAllVoters: [
     'A majority is counted among all voters, including those that do not respond.',
-    'They might only be cut off, and two groups must never both commit.',
+    'A member cannot tell a crash from a cut link, and two groups must never both commit.',
   ],
   awaitsTimeout: [
     'Nothing tells a member that there is no leader, so each waits for its own election timeout.',
@@ -57,7 +61,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     if (stored.members.length === 1) return [`${holders} had stored it on disk, and as the only voter it is a majority.`];
     return [
       `A majority had stored it on disk: ${holders}.`,
-      isLasting ? 'Any two majorities share a member, so every later leader will have it.' : '',
+      isLasting ? 'Any two majorities share a member, so no one without this entry can be elected.' : '',
     ];
   },
   lacksMajority: ({ stored }) => [
@@ -85,27 +89,29 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   onDisks: ({ stored }, w) => [`${names(stored.members, w)} had it on disk; ${quorum(stored)}.`],
   leaderCommitted: ({ leader, index }, { name }) => [`${name(leader)} had enough acks, and committed entry ${index}.`],
   wonWithout: ({ leader, term, committed }, { name }) => [
-    `${name(leader)} won term ${term} without it${committed === undefined ? '' : `, and committed entry ${committed}`}.`,
+    `${name(leader)} won term ${term} without it${committed === undefined ? '' : `, and committed its own entry ${committed}`}.`,
   ],
   overwritten: ({ members, index, leader }, w) => [`${names(members, w)} deleted entry ${index} to match ${w.name(leader)}’s log.`],
   localRead: ({ member, applied }, { name }) => [
     `${name(member)} read its own store without asking any other member.`,
     `It had applied the log up to entry ${applied}, so the result reflects no later write.`,
   ],
-  wonCampaign({ winner, start }, { name }) {
+  wonCampaign({ winner, start }, w) {
+    const { name } = w;
     const who = name(winner);
     const votes = (whose: string) => `majority found ${whose} log at least as up to date as theirs.`;
     if (start === 'alone') return [`${who} is the only voter, so its own vote is a majority.`];
     if (typeof start === 'object')
       return [
-        `${name(start.rival)} timed out ${start.isTie ? 'at the same time' : 'earlier'}, but ${FAILURES[start.cause]}.`,
+        `${name(start.rival)} timed out ${start.isTie ? 'at the same time' : 'earlier'}, but ${FAILURES[start.cause](names(start.voters, w))}.`,
         `A ${votes(`${who}’s`)}`,
       ];
+    if (start === 'transfer')
+      return [`The leader made sure that ${who} had its whole log, and told it to campaign at once.`, `A ${votes(`${who}’s`)}`];
     const starts = {
       first: `${who} timed out first`,
       retry: `After a term without a winner, ${who} timed out first`,
       forced: `${who} was made to time out`,
-      transfer: `The leader told ${who} to campaign at once`,
     };
     return [`${starts[start]}, and a ${votes('its')}`];
   },
@@ -135,7 +141,8 @@ export const evidenceTexts = {
   leader: 'was leader',
   position: (index: number, term: number) => (index === 0 ? 'empty log' : `${index}, term ${term}`),
   forItself: 'for itself',
-  forMember: (name: string, isDecisive: boolean) => `for ${name}${isDecisive ? ': made the majority' : ''}`,
-  refusals: { logBehind: 'no: has a newer log', leaderAlive: 'no: still has a leader', staleTerm: 'no: in a later term' },
+  forMember: (name: string) => `for ${name}`,
+  weights: { decisive: ': made the majority', late: ': not needed' },
+  refusals: { logBehind: 'no: has a newer log', leaderAlive: 'ignored: still trusts the leader', staleTerm: 'no: in a later term' },
   noVote: 'no request received',
 };

@@ -85,6 +85,7 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return '为什么选不出 Leader？';
     case 'noMajority':
       return '为什么凑不成多数派？';
+    case 'firstTimer':
     case 'noLeader':
       return '为什么还没选出 Leader？';
     case 'compare':

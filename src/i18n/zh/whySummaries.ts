@@ -4,12 +4,20 @@ import type { evidenceTexts as english } from '../en/whySummaries.ts';
 import { duration, type Sentences, type SentenceTable } from '../en/whyWording.ts';
 import { names, quorum } from './whyWording.ts';
 
-const FAILURES = { logBehind: '有节点因它的日志太旧而拒绝', leaderAlive: '有节点还在等原来的 Leader', tooFewVotes: '没拿到多数票' };
+const FAILURES = {
+  logBehind: (voters: string) => ` ${voters} 因它的日志太旧而拒绝`,
+  leaderAlive: (voters: string) => ` ${voters} 还在等原来的 Leader`,
+  tooFewVotes: () => '没拿到多数票',
+};
 
 const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   neverAnswered: ['etcd 在应用日志时才响应写入，而这个条目再也无法提交。', '客户端得不到通知，只能等到超时。'],
   neverResent: ['节点无法知道转发出去的写入是否已进入 Leader 的日志。', '重发可能导致执行两次，所以 etcd 只让请求超时。'],
   needsLeader: ['写入和线性一致读都需要 Leader，而只有多数派才能选出 Leader。', '节点会保留请求，直到得知 Leader 或请求超时。'],
+  needsOwnLeader: [
+    '集群有 Leader，但这个节点不知道。',
+    '写入和线性一致读都要经过 Leader，所以节点会保留请求，直到收到 Leader 的消息。',
+  ],
   readNeedsMajority: ['线性一致读要等多数派确认 Leader 的身份，因为可能已有新 Leader 接受了新的写入。'],
   readsAfterConfirmation: [
     '多数派先确认了 Leader 的身份，所以它的 commit index（即 read index）包含所有已完成的写入。',
@@ -17,7 +25,7 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   ],
   retriesEndpoints: ['客户端只连接指定给它的 endpoint，不管其他节点是否在运行。', '它会一直重试，直到超时。'],
   pauseLooksSlow: ['暂停的进程不会断开连接，看起来只是很慢。', '请求会一直在那里排队。'],
-  countsAllVoters: ['多数派按全部投票节点计算，没有响应的也算在内。', '它们可能只是网络不通，而两组节点绝不能各自提交。'],
+  countsAllVoters: ['多数派按全部投票节点计算，没有响应的也算在内。', '节点分不清宕机和断网，而两组节点绝不能各自提交。'],
   awaitsTimeout: [
     '没有谁会通知节点“现在没有 Leader”，每个节点只能等自己的选举超时。',
     '超时通常各不相同，先到期的节点就能抢先当选。',
@@ -36,10 +44,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   majorityStored({ stored, isLasting }, w) {
     const holders = names(stored.members, w);
     if (stored.members.length === 1) return [`${holders} 已将它落盘；${holders} 是唯一的投票节点，自己就是多数派。`];
-    return [
-      `多数派（${holders}）已将它落盘。`,
-      isLasting ? '任意两个多数派必有交集，所以之后的每一任 Leader 都会有这个条目。' : '',
-    ];
+    return [`多数派（${holders}）已将它落盘。`, isLasting ? '任意两个多数派必有交集，所以没有这个条目的节点无法当选。' : ''];
   },
   lacksMajority: ({ stored }) => [
     `日志要在多数派落盘后才能提交，而${quorum(stored)}。`,
@@ -67,17 +72,21 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     `${name(member)} 直接读取本地存储，没有询问其他节点。`,
     `它当时应用到条目 ${applied}，所以结果不包含此后的写入。`,
   ],
-  wonCampaign({ winner, start }, { name }) {
+  wonCampaign({ winner, start }, w) {
+    const { name } = w;
     const who = name(winner);
     const votes = `多数派确认 ${who} 的日志不比自己的旧。`;
     if (start === 'alone') return [`${who} 是唯一的投票节点，自己的一票就是多数。`];
     if (typeof start === 'object')
-      return [`${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause]}。`, votes];
+      return [
+        `${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause](names(start.voters, w))}。`,
+        votes,
+      ];
     const starts = {
       first: `${who} 最先超时`,
       retry: `上一任期无人当选，之后 ${who} 最先超时`,
       forced: `${who} 的选举超时被手动触发`,
-      transfer: `原 Leader 通知 ${who} 立即发起选举`,
+      transfer: `原 Leader 确认 ${who} 已有完整日志后，通知它立即发起选举`,
     };
     return [`${starts[start]}，而且${votes}`];
   },
@@ -105,7 +114,8 @@ export const evidenceTexts: typeof english = {
   leader: '原 Leader',
   position: (index, term) => (index === 0 ? '空日志' : `${index}，任期 ${term}`),
   forItself: '投给自己',
-  forMember: (name, isDecisive) => `投给 ${name}${isDecisive ? '，凑成多数' : ''}`,
-  refusals: { logBehind: '不投：自己的日志较新', leaderAlive: '不投：仍有 Leader', staleTerm: '不投：任期更高' },
+  forMember: (name) => `投给 ${name}`,
+  weights: { decisive: '，凑成多数', late: '，当选时未计入' },
+  refusals: { logBehind: '不投：自己的日志较新', leaderAlive: '忽略：认为 Leader 还在', staleTerm: '不投：任期更高' },
   noVote: '未收到请求',
 };

@@ -5,7 +5,15 @@ import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
 import type { WhyContext, WhySource } from './clusterState.ts';
-import { electionOf, explainElection, explainNoElection, explainNoLeader, explainRole, explainTerm } from './election.ts';
+import {
+  electionOf,
+  explainElection,
+  explainFirstTimer,
+  explainNoElection,
+  explainNoLeader,
+  explainRole,
+  explainTerm,
+} from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { type DatedReason, defaultEvidence, defaultSummary, withNetworkEffects } from './evidence.ts';
@@ -29,7 +37,7 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   if (finding === undefined) return undefined;
   const { question, reasons, cause, election, optionEffects = reasons.flatMap(decisionOptionEffects) } = finding;
   const summary = finding.summary?.length ? finding.summary : defaultSummary(reasons);
-  const chain = cause === null ? [] : chainFrom(context, cause, wholeChain);
+  const { chain, hasMoreCauses } = cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain);
   const causes = chain.filter(({ reason }, i) => i === 0 || reason.type === 'action').map(({ reason }) => reason);
   return {
     question,
@@ -37,6 +45,7 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
     evidence: withNetworkEffects(context, finding.evidence ?? defaultEvidence(reasons, causes, summary)),
     statements: reasons.map(statementOf),
     chain,
+    hasMoreCauses,
     election,
     optionEffects,
   };
@@ -59,6 +68,8 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
       return explainTerm(context, subject.member);
     case 'election':
       return explainElection(context, subject.term, subject.other);
+    case 'firstTimer':
+      return explainFirstTimer(context);
     case 'noLeader':
       return explainNoLeader(context);
     case 'noElection':

@@ -2,6 +2,7 @@
 
 import { truncate } from '../../base/index.ts';
 import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
+import { leaderWithQuorum } from '../availability/index.ts';
 import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
 import { type ClusterState, clusterStateAt, followsRaft, type WhyContext } from './clusterState.ts';
@@ -79,6 +80,8 @@ function summarizeWaiting(
   const disk = reasons.find(({ type }) => type === 'slowDisk');
   if (disk !== undefined) return { summary: [disk], evidence };
   if (name === undefined || !followsRaft(context)) return { summary: defaultSummary(reasons), evidence };
+  if (name === 'needsLeader' && leaderWithQuorum(cluster.model.frame) !== undefined)
+    return { summary: [{ type: 'principle', name: 'needsOwnLeader' }], evidence };
   const obstacle = reasons.find(({ type }) => type === 'noQuorum' || type === 'leaderUnreachable');
   const principle: Reason = { type: 'principle', name };
   return { summary: obstacle ? [obstacle, principle] : [principle], evidence };

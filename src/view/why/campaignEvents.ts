@@ -29,15 +29,12 @@ export function decisiveVote(log: EventLog, end: EventOf<'role'>): EventOf<'vote
   return log.chainOf(end, MAX_STEPS_TO_VOTE).find((event) => event.kind === 'vote');
 }
 
-/** The most informative refusal that a candidate has had since it began. */
-export function mainRefusal(
-  events: readonly CausalEvent[],
-  begin: Pick<ElectionTimer, 'member' | 'at'>,
-): EventOf<'vote'> | undefined {
+/** The refusals that a candidate has had since it began, the most informative first. */
+export function refusalsOf(events: readonly CausalEvent[], begin: Pick<ElectionTimer, 'member' | 'at'>): EventOf<'vote'>[] {
   return events
     .filter((event) => event.kind === 'vote')
     .filter((vote) => vote.candidate === begin.member && vote.at >= begin.at && vote.outcome !== 'granted')
-    .sort((a, b) => REFUSALS.indexOf(a.check.type) - REFUSALS.indexOf(b.check.type) || isOwnVote(a) - isOwnVote(b))[0];
+    .sort((a, b) => REFUSALS.indexOf(a.check.type) - REFUSALS.indexOf(b.check.type) || isOwnVote(a) - isOwnVote(b));
 }
 
 /** A rival's vote for itself explains less than a vote that either could have got. */

@@ -1,6 +1,6 @@
 /** Chooses the summary of a campaign, and tabulates each voter's timer, last entry and vote. Raft §5.2, §5.4.1. */
 import type { CausalEvent, EventOf } from '../../sim/index.ts';
-import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, mainRefusal, roleChanges } from './campaignEvents.ts';
+import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, refusalsOf, roleChanges } from './campaignEvents.ts';
 import { type ClusterState, clusterStateAt, followsRaft, isWin, votersOf, type WhyContext } from './clusterState.ts';
 import type { BallotRow, ShortAnswer } from './evidence.ts';
 import { absenceOf } from './obstacles.ts';
@@ -45,12 +45,14 @@ export function summarizeCampaign(context: WhyContext, events: readonly CausalEv
     const answer = answerOf(campaign, voter);
     // A single voter has appended its no-op entry by the end of the instant.
     const state = (voter === member ? cluster : atRequest).members.get(voter);
+    const isLate = answer?.outcome === 'granted' && win !== undefined && !counted.includes(voter);
+    const weight = isLate ? 'late' : undefined;
     return {
       member: voter,
       timer: state?.isPaused === false ? timerOf(campaign, voter) : undefined,
       last: answer && 'ownLast' in answer.check ? answer.check.ownLast : state && { term: state.lastTerm, index: state.lastIndex },
       vote: voteOf(campaign, voter, answer) ?? absenceOf(atRequest, voter, member),
-      isDecisive: decisive?.member === voter && !decisive.isPreVote,
+      weight: decisive?.member === voter && !decisive.isPreVote ? 'decisive' : weight,
     };
   });
   const evidence = { type: 'ballots', isPreVote: campaign.isPreVote, rows } as const;
@@ -119,9 +121,11 @@ function startOf(campaign: Campaign, rows: readonly BallotRow[]): ReasonOf<'wonC
   const attempts = rows.slice(1).map(({ member }) => ({ member, at: attemptTime(campaign, member) ?? Number.POSITIVE_INFINITY }));
   const [rival] = attempts.sort((a, b) => a.at - b.at);
   if (rival !== undefined && rival.at <= begin.at) {
-    const check = mainRefusal([...failedTerm, ...events], rival)?.check.type;
+    const refusals = refusalsOf([...failedTerm, ...events], rival);
+    const check = refusals[0]?.check.type;
     const cause = check === 'logBehind' || check === 'leaderAlive' ? check : 'tooFewVotes';
-    return { rival: rival.member, isTie: rival.at === begin.at, cause };
+    const voters = refusals.filter((refusal) => refusal.check.type === cause).map(({ member }) => member);
+    return { rival: rival.member, isTie: rival.at === begin.at, cause, voters: [...new Set(voters)].sort() };
   }
   if (begin.isForced) return 'forced';
   return failedTerm.length > 0 ? 'retry' : 'first';

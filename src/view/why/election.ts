@@ -6,7 +6,7 @@ import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { ballotState, votesCastFor } from '../selectors/election.ts';
-import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, mainRefusal, roleChanges } from './campaignEvents.ts';
+import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, refusalsOf, roleChanges } from './campaignEvents.ts';
 import { summarizeCampaign } from './campaignEvidence.ts';
 import { type ClusterState, clusterStateAt, countQuorum, isWin, type WhyContext, winOf } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
@@ -94,15 +94,15 @@ export function explainNoLeader(context: WhyContext): PartialAnswer | undefined 
     .filter((state) => missingQuorum(cluster, state) === undefined)
     .sort((a, b) => b.term - a.term || b.tally.granted.length - a.tally.granted.length);
   const answer = candidate && explainRole(context, candidate.member);
-  if (candidate === undefined || answer === undefined) return explainTimers(cluster);
+  if (candidate === undefined || answer === undefined) return explainFirstTimer(context);
   const { member } = candidate;
   const term = candidate.term + (candidate.role === 'StatePreCandidate' ? 1 : 0);
   const { evidence } = summarizeCampaign(context, log.eventsOfTerm(term, time, member), member, term);
   return { ...answer, question: { type: 'noLeader', member }, summary: answer.reasons.slice(1, 2), evidence };
 }
 
-function explainTimers(cluster: ClusterState): PartialAnswer | undefined {
-  const { time } = cluster;
+export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
+  const cluster = clusterStateAt(source, time);
   const timers = expiringTimers(cluster.model.frame);
   const [first, second] = timers;
   if (first === undefined) return undefined;
@@ -116,7 +116,7 @@ function explainTimers(cluster: ClusterState): PartialAnswer | undefined {
     return state ? { member: ordinal, timeout: state.electionTimeout * state.tick, left: Math.max(0, timerAt - time) } : [];
   });
   return {
-    question: { type: 'noLeader', member },
+    question: { type: 'firstTimer', member },
     summary,
     evidence: { type: 'timers', rows },
     reasons,
@@ -219,7 +219,7 @@ function lostCampaign(
         ];
   if (obstacle !== undefined)
     return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
-  const refusal = mainRefusal(
+  const [refusal] = refusalsOf(
     events.filter((event) => event.kind === 'vote' && event.isPreVote === isPreVote),
     attempt,
   );

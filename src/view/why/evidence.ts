@@ -55,8 +55,8 @@ export interface BallotRow {
   readonly last: LogPosition | undefined;
   /** The member that it voted for, or why the candidate did not get its vote. */
   readonly vote: number | Unavailability | 'logBehind' | 'leaderAlive' | 'staleTerm' | undefined;
-  /** This vote completed the majority. */
-  readonly isDecisive: boolean;
+  /** A `decisive` vote completed the majority, and a `late` one had not arrived by then. */
+  readonly weight: 'decisive' | 'late' | undefined;
 }
 
 export function rowOf(log: EventLog, event: CausalEvent | undefined): EventRow | undefined {

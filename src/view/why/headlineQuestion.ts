@@ -127,7 +127,8 @@ export function clusterQuestions(frame: Frame): readonly WhySubject[] {
     noElection(undefined, frame) ?? (leaders.length === 0 && timer(undefined, frame)),
     hasFaults && { type: 'faults' },
     { type: 'alarm', member: frame.lastLeader },
-    ...frame.members.map((member) => hasFaults && lag(frame, member)),
+    // A member stays behind for a while after its fault has ended.
+    ...frame.members.map((member) => frame.lastFault !== undefined && lag(frame, member)),
   ];
   return choices.flatMap((choice) => choice || []);
 }

@@ -179,10 +179,9 @@ interface SummaryFacts {
   wonWithout: { leader: number; term: number; committed: number | undefined };
   overwritten: { members: readonly number[]; index: number; leader: number };
   localRead: { member: number; applied: number };
-  /** `rival` had timed out no later than the winner, and failed for this cause. */
   wonCampaign: {
     winner: number;
-    start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | { rival: number; isTie: boolean; cause: CampaignFailure };
+    start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | FailedRival;
   };
   votesSplit: { candidates: readonly number[] };
   unawareOfTerm: { member: number; term: number };
@@ -194,6 +193,7 @@ export type Principle =
   | 'neverAnswered'
   | 'neverResent'
   | 'needsLeader'
+  | 'needsOwnLeader'
   | 'readNeedsMajority'
   | 'readsAfterConfirmation'
   | 'retriesEndpoints'
@@ -203,7 +203,14 @@ export type Principle =
   | 'followsHeartbeat'
   | 'higherTermWins';
 
-type CampaignFailure = 'logBehind' | 'leaderAlive' | 'tooFewVotes';
+/** A member that had timed out no later than the winner. */
+interface FailedRival {
+  readonly rival: number;
+  readonly isTie: boolean;
+  readonly cause: 'logBehind' | 'leaderAlive' | 'tooFewVotes';
+  /** The members that refused it for this cause. */
+  readonly voters: readonly number[];
+}
 
 type Tagged<Facts> = { [Type in keyof Facts]: { readonly type: Type } & Readonly<Facts[Type] & object> }[keyof Facts];
 

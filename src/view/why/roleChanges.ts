@@ -1,6 +1,6 @@
 /** Explains a member's latest change of one kind, and the outcome of its campaign, whatever its role has become since. */
 import type { EventOf } from '../../sim/index.ts';
-import { candidacyOf, mainRefusal, roleChanges } from './campaignEvents.ts';
+import { candidacyOf, refusalsOf, roleChanges } from './campaignEvents.ts';
 import { summarizeCampaign } from './campaignEvidence.ts';
 import { faultBehind, repairOf } from './causes.ts';
 import { clusterStateAt, isWin, votersOf, type WhyContext } from './clusterState.ts';
@@ -53,7 +53,10 @@ export function explainRoleChange(context: WhyContext, member: number, change: R
 }
 
 /** The faults that together made a leader's quorum check fail. */
-function quorumFaults({ source }: WhyContext, check: EventOf<'timer'>): readonly (EventRow | undefined)[] {
+function quorumFaults(
+  { source }: WhyContext,
+  check: Extract<EventOf<'timer'>, { timer: 'checkQuorum' }>,
+): readonly (EventRow | undefined)[] {
   const cluster = clusterStateAt(source, check.at);
   const state = cluster.members.get(check.member);
   const obstacle = state && missingQuorum(cluster, state, 'MsgHeartbeat');
@@ -80,7 +83,7 @@ export function explainCampaign(context: WhyContext, member: number, askedTerm: 
 
   const begin = changes.findLast((event) => MATCHES.campaigns(event) && event.before.term === term - 1);
   if (begin === undefined) return undefined;
-  const refusal = mainRefusal(events, begin);
+  const [refusal] = refusalsOf(events, begin);
   const cluster = clusterStateAt(source, Math.min(time, begin.at + 1));
   const state = cluster.members.get(member);
   const obstacles = (state && missingQuorum(cluster, state)?.reasons) ?? [];

@@ -66,6 +66,7 @@ const PRINCIPLE_RULES: Readonly<Record<Principle, AnyRule | CitedTopic>> = {
   neverAnswered: 'clientCommand',
   neverResent: 'retries',
   needsLeader: 'forwarding',
+  needsOwnLeader: 'forwarding',
   readNeedsMajority: 'readIndex',
   readsAfterConfirmation: 'readIndex',
   retriesEndpoints: 'etcd',

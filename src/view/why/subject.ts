@@ -15,6 +15,8 @@ export type WhySubject =
   | { readonly type: 'campaign'; readonly member: number; readonly term?: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
+  /** Why the election timer that expires first does so. */
+  | { readonly type: 'firstTimer' }
   /** Why no leader has been elected yet: the timers are running, or a candidate lacks votes. */
   | { readonly type: 'noLeader' }
   /** Why the cluster elects no leader, and what helps. It exists while the frame has an `ElectionObstacle`. */
@@ -55,7 +57,7 @@ export type WhyQuestion =
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
   /** 'outdated': it reaches a quorum only with voters of a later term. */
   | { readonly type: 'quorum'; readonly member: number; readonly outcome: 'reached' | 'missing' | 'outdated' }
-  | { readonly type: 'lag' | 'noLeader'; readonly member: number }
+  | { readonly type: 'lag' | 'firstTimer' | 'noLeader'; readonly member: number }
   | { readonly type: 'compare'; readonly holds: boolean }
   /** `write` names a put, delete or txn as the headline does. */
   | { readonly type: 'entry'; readonly state: EntryOutcome; readonly index: number; readonly write: string | undefined }
@@ -79,7 +81,7 @@ export type WhyQuestion =
         | 'noMajority';
     };
 
-/** A `superseded` entry can never be committed, but no leader has overwritten it yet. */
+/** A `superseded` entry is doomed, but no leader has overwritten it yet. */
 export type EntryOutcome = 'committed' | 'uncommitted' | 'superseded' | 'overwritten';
 
 export type MemberRoleOrHealth = RaftRole | 'learner' | 'paused' | 'down';
@@ -116,6 +118,8 @@ export interface WhyAnswer {
    * start.
    */
   readonly chain: readonly WhyStep[];
+  /** The whole chain has more steps than the short one. Only users' scripts read this. */
+  readonly hasMoreCauses: boolean;
   /** The election that can be asked about next, with the members that did not win it. */
   readonly election: { readonly term: number; readonly winner: number; readonly others: readonly number[] } | undefined;
 }

@@ -33,7 +33,7 @@ it('names the majority that stored a write, which excludes a member that is down
   pass(cluster, SECOND);
   expect(screen(cluster)).toMatchInlineSnapshot(`
     "Why did “put a 1” succeed?
-    A majority had stored it on disk: n1, n3 and n5. Any two majorities share a member, so every later leader will have it.
+    A majority had stored it on disk: n1, n3 and n5. Any two majorities share a member, so no one without this entry can be elected.
     n1 appended it at index 2.
     n1, n3 and n5 had it on disk; a quorum is 3 of 5.
     n1 had enough acks, and committed entry 2.
@@ -63,14 +63,14 @@ it('follows two writes in a minority until they are discarded', () => {
     It never reached a majority, so a member without it could be elected. A later leader has committed a conflicting log, and a commit is final.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 3; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed entry 2."
+    n3 won term 2 without it, and committed its own entry 2."
   `);
   expect(screen(cluster, { type: 'call', call })).toMatchInlineSnapshot(`
     "Why did “put x 2” time out?
     etcd responds to a write when it applies its entry, and this entry can never be committed. Nothing tells the client, so it waits until its timeout.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed entry 2."
+    n3 won term 2 without it, and committed its own entry 2."
   `);
   expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toMatchInlineSnapshot(`
     "Why did n1 step down?
@@ -85,7 +85,7 @@ it('follows two writes in a minority until they are discarded', () => {
     It never reached a majority, so a member without it could be elected. A follower gives up entries that conflict with its leader’s.
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
-    n3 won term 2 without it, and committed entry 2.
+    n3 won term 2 without it, and committed its own entry 2.
     Healed n1, n2 – n3, n4, n5
     n1 and n2 deleted entry 2 to match n3’s log."
   `);
@@ -119,7 +119,7 @@ it('says why a linearizable read at a follower is up to date', () => {
   pass(cluster, SECOND);
   expect(screen(cluster)).toMatchInlineSnapshot(`
     "Why did “get a” get this result?
-    A majority first confirmed the leader, so its commit index, the read index, covered every finished write. The member read its own store once it had applied that index.
+    A majority first confirmed that the leader still led, so its commit index covered every finished write. The member got that index as its read index, and read its own store once it had applied it.
     The request arrived at n2.
     n2 requested a read index.
     n2 got read index 1.
@@ -142,6 +142,15 @@ it('says what became of requests without a majority, and lists every fault that 
   const crashes = 'n3 crashed\nn4 crashed\nn5 crashed';
   expect(screen(cluster, { type: 'call', call })).toContain(crashes);
   expect(screen(cluster, { type: 'roleChange', member: 1, change: 'steppedDown' })).toContain(crashes);
+});
+
+it('does not suggest that the cluster has no leader while a read waits at an isolated follower', () => {
+  const cluster = ledByN1();
+  isolate(cluster, [2]);
+  pass(cluster, 4 * SECOND);
+  const call = ask(cluster, get('a'), [2]);
+  pass(cluster, SECOND);
+  expect(screen(cluster, { type: 'call', call })).toContain('The cluster has a leader, but this member does not know of it.');
 });
 
 it('follows an election from the timers to the old leader’s return', () => {
@@ -174,7 +183,7 @@ it('follows an election from the timers to the old leader’s return', () => {
     n5 | 760 ms later | 1, term 1 | for n3
     n2 | 218 ms later | 1, term 1 | for n3: made the majority
     n1 |  |  | down
-    n4 | 573 ms later | 1, term 1 | for n3"
+    n4 | 573 ms later | 1, term 1 | for n3: not needed"
   `);
   act(cluster, { type: 'restart', member: 1 });
   passUntil(cluster, () => stateOf(cluster.run, 1)?.lead === 3);
@@ -200,7 +209,7 @@ it.each([true, false])('does not say that the winner timed out first if the firs
     /^Why was n3 not elected\?\n.*\nn3 \| triggered \| 1, term 1 .*\nn1 .* down\nn2 .* 2, term 1 \| no: has a newer log/,
   );
   pass(cluster, 2 * SECOND);
-  expect(screen(cluster)).toMatch(/^Why did n2 win term \d\?\nn3 timed out earlier, but a voter found its log too old\./);
+  expect(screen(cluster)).toMatch(/^Why did n2 win term \d\?\nn3 timed out earlier, but n2, n4 and n5 found its log too old\./);
   expect(screen(cluster)).toMatch(/\nn3 \| [\d.]+ s earlier \| 1, term 1 \| for n2/);
 });
 

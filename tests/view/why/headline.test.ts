@@ -88,7 +88,9 @@ it('explains why a member is behind by the fault that has ended', () => {
   pass(cluster, SECOND);
   act(cluster, { type: 'restart', member: 3 });
   pass(cluster, MILLISECOND);
-  expect(why(cluster, { type: 'lag', leader: 1, member: 3 })).toMatchInlineSnapshot(`
+  const subject = { type: 'lag', leader: 1, member: 3 } as const;
+  expect(clusterQuestions(clusterStateAt(sourceOf(cluster), cluster.run.kernel.now).model.frame)).toContainEqual(subject);
+  expect(why(cluster, subject)).toMatchInlineSnapshot(`
     [
       "Why is n3 behind?",
       "n1’s log ends at index 2, and n3 has acknowledged it up to index 1. A commit needs only a quorum, so a leader does not wait for every member. [Raft §5.3]",

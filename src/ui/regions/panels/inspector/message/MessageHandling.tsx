@@ -36,10 +36,11 @@ export function Delivery({
   const name = useMemberName()(to);
   if (fate.type !== 'received') return <p>{texts.sent(formatClock(sentAt))}</p>;
   const { handling, replies, unsentReplies } = fate;
+  const otherUses = handling?.uses.filter(({ rule }) => rule !== handling.verdict?.rule);
   return (
     <>
       <p>{texts.sentAndReceived(formatClock(sentAt), formatMs(fate.at - sentAt))}</p>
-      {handling?.otherUses.map((use) => (
+      {otherUses?.map((use) => (
         <Rule key={use.rule} member={to} use={use} />
       ))}
       {replies.length > 0 && <Replies replies={replies} playhead={playhead} />}

@@ -7,8 +7,8 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame } from '../../../../core/hooks.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
-import { cellText } from '../../../log/cellText.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
+import { EntryChip } from './EntryChip.tsx';
 import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
 import { RevisionLink } from './RevisionLink.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from './useInspectorTexts.ts';
@@ -94,8 +94,6 @@ export function ValueField({
 }
 
 const MAX_CELLS = 2;
-/** Characters of a command in a cell. */
-const CELL_CHARS = 12;
 
 /** The first of `count` entries in one line, labelled like the log's cells. */
 export function EntryCells({ entries, count }: { readonly entries: readonly LogPosition[]; readonly count: number }) {
@@ -112,13 +110,10 @@ export function EntryCells({ entries, count }: { readonly entries: readonly LogP
 
 function EntryCell({ term, index }: LogPosition) {
   const messages = useMessages();
-  const text = useFrame((frame) => entryText(frame.texts, term, index));
   return (
     <InspectLink item={{ type: 'entry', term, index }}>
       <span className="visually-hidden">{messages.inspector.entry(index, term)} </span>
-      <span className={styles.entry} data-hue={termHue(term)} translate="no">
-        <b aria-hidden="true">{term}</b> {text && cellText(messages, text, CELL_CHARS)}
-      </span>
+      <EntryChip term={term} index={index} />
     </InspectLink>
   );
 }

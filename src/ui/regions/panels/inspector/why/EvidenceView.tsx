@@ -1,12 +1,11 @@
 /** The evidence of an answer: a table, or events that move the playhead. */
 
 import type { ReactNode } from 'react';
-import { type EventRow, type Evidence, entryText } from '../../../../../view/index.ts';
+import type { EventRow, Evidence } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatDelay } from '../../../../core/format/formatTime.ts';
-import { useFrame, useRun, useTimedFrame } from '../../../../core/hooks.ts';
-import { termHue } from '../../../../core/theme/termHue.ts';
-import { cellText } from '../../../log/cellText.ts';
+import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
+import { EntryChip } from '../parts/EntryChip.tsx';
 import { Table } from '../parts/parts.tsx';
 import { useWhyTexts } from './useWhyTexts.ts';
 import styles from './Why.module.css';
@@ -31,7 +30,10 @@ export function EvidenceView({ evidence, onSeek }: EvidenceProps): ReactNode {
   return (
     <Table columns={columns}>
       {rows.map(([name, ...cells], at) => (
-        <tr key={name} className={evidence.type === 'ballots' && evidence.rows[at]?.isDecisive ? styles.decisive : undefined}>
+        <tr
+          key={name}
+          className={evidence.type === 'ballots' && evidence.rows[at]?.weight === 'decisive' ? styles.decisive : undefined}
+        >
           <th scope="row">{name}</th>
           {cells.map((cell, i) => (
             <td key={columns[i + 1]}>{cell}</td>
@@ -66,20 +68,9 @@ function Event({ row, previous, onSeek }: EventProps): ReactNode {
       >
         <small>{actor ? actors[actor] : previous && formatDelay(row.at - previous.at)}</small>{' '}
         <span>
-          {texts.event(row)} {row.entry && <Entry {...row.entry} />}
+          {texts.event(row)} {row.entry && <EntryChip {...row.entry} />}
         </span>
       </button>
     </li>
-  );
-}
-
-function Entry({ term, index, isCommitted }: NonNullable<EventRow['entry']>): ReactNode {
-  const messages = useMessages();
-  const text = useFrame((frame) => entryText(frame.texts, term, index));
-  if (text === undefined) return null;
-  return (
-    <span className={styles.entry} data-hue={termHue(term)} data-committed={isCommitted || undefined} translate="no">
-      <b>{term}</b> {cellText(messages, text, 12)}
-    </span>
   );
 }
