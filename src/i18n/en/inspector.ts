@@ -186,6 +186,7 @@ export const inspector = {
     state: (name: string) => `${name}’s state on arrival → afterwards`,
   },
   member: {
+    removed: 'It has been removed from the cluster.',
     summary: (role: string, term: number, isPaused: boolean) => `${role} in term ${term}${isPaused ? ', paused' : ''}`,
     down: 'It is not running, so it has no Raft state in memory.',
     onDisk: 'On its disk',

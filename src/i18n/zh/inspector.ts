@@ -142,6 +142,7 @@ export const inspector: typeof english = {
     state: (name) => `${name} 的状态：到达时 → 处理后`,
   },
   member: {
+    removed: '它已被移出集群。',
     summary: (role, term, isPaused) => `${role}，任期 ${term}${isPaused ? '，已暂停' : ''}`,
     down: '节点没有运行，内存中没有 Raft 状态。',
     onDisk: '磁盘上的状态',

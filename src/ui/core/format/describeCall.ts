@@ -10,6 +10,13 @@ export function describeResult(frame: Frame, call: number, messages: Messages, h
   return shown && formatResult(messages, shown, resultNames(messages, frame));
 }
 
+/** Undefined unless the request still waits, although its write can never be committed. */
+export function describeLostWrite(frame: Frame, call: number, { diagnoses }: Messages): string | undefined {
+  const open = frame.calls.find(({ id, state }) => id === call && state === 'open');
+  const state = open && requestStateOf(frame, open);
+  return state?.type === 'lost' ? diagnoses.request(state) : undefined;
+}
+
 export function describeCallState(
   frame: Frame,
   call: CallFrame,

@@ -20,7 +20,24 @@ export type Selectable =
   | { readonly type: 'link'; readonly a: number; readonly b: number }
   | { readonly type: 'wall'; readonly wall: number }
   /** A question, which is answered as of `askedAt` wherever the playhead goes. */
-  | { readonly type: 'question'; readonly subject: WhySubject; readonly askedAt: number };
+  | { readonly type: 'question'; readonly subject: WhySubject; readonly askedAt: number; readonly opensCauses?: boolean };
+
+/** The entry, request or member that a question is about. */
+export function itemOfSubject(subject: WhySubject): Extract<Selectable, { type: 'entry' | 'call' | 'member' }> | undefined {
+  if ('index' in subject) return { type: 'entry', term: subject.term, index: subject.index };
+  if ('call' in subject) return { type: 'call', call: subject.call };
+  return 'member' in subject ? { type: 'member', member: subject.member } : undefined;
+}
+
+/** The item to mark in the views. A question marks the item that it is about. */
+export function markedItemOf(selected: Selectable | undefined): Selectable | undefined {
+  return selected?.type === 'question' ? itemOfSubject(selected.subject) : selected;
+}
+
+export function markedCallOf({ selected }: Pick<Selection, 'selected'>): number | undefined {
+  const item = markedItemOf(selected);
+  return item?.type === 'call' ? item.call : undefined;
+}
 
 export interface Selection {
   /** Stays until something else is selected or Esc is pressed. */

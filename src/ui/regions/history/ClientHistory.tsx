@@ -9,6 +9,7 @@ import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter, useRun, useSelection, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
+import { markedCallOf } from '../../core/stores/selection.ts';
 import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';
 import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
@@ -45,7 +46,7 @@ export function ClientHistory() {
   }, 'second');
 
   const operations = shown?.operations ?? [];
-  const selectedCall = useSelection(({ selected }) => (selected?.type === 'call' ? selected.call : undefined));
+  const selectedCall = useSelection(markedCallOf);
   const selected = operations.find(({ call }) => call === selectedCall);
   const calledCount = useTimedFrame(({ time }) => firstWhere(operations.length, (i) => (operations[i]?.called ?? 0) > time));
   const middle = selected === undefined ? calledCount : operations.indexOf(selected);

@@ -21,6 +21,7 @@ import {
 import type { AppServices } from '../../core/appContext.tsx';
 import type { CanvasSize } from '../../core/rendering/prepareCanvas.ts';
 import { createScrub, movePlayhead } from '../../core/run/movePlayhead.ts';
+import { markedCallOf } from '../../core/stores/selection.ts';
 import { createDiagramCanvas, fontSizeOf } from '../sequence/diagramCanvas.ts';
 import type { GestureTarget } from '../sequence/gestures.ts';
 import type { HistoryTexts } from './historyTexts.ts';
@@ -67,8 +68,7 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
   const partOf = (bounds: ViewportBounds) => visiblePart(viewport, bounds, run().playhead() + RETURN_OFFSET);
 
   function selectedCall(): number | undefined {
-    const { selected } = selection.getState();
-    return selected?.type === 'call' ? selected.call : undefined;
+    return markedCallOf(selection.getState());
   }
 
   function move(next: HistoryViewport): void {

@@ -6,7 +6,7 @@
 import { deepEqual } from '../../../base/index.ts';
 import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry, withHeartbeats } from '../../../view/index.ts';
 import { useFrame, useSelection } from '../../core/hooks.ts';
-import type { Selectable } from '../../core/stores/selection.ts';
+import { markedItemOf, type Selectable } from '../../core/stores/selection.ts';
 
 export interface Highlight {
   /** As `term/index`. */
@@ -33,7 +33,8 @@ export function useHighlight(): Highlight {
   return useFrame((frame) => highlightFor(frame, target), deepEqual);
 }
 
-export function highlightFor(frame: Frame, target: Selectable | undefined): Highlight {
+export function highlightFor(frame: Frame, item: Selectable | undefined): Highlight {
+  const target = markedItemOf(item);
   switch (target?.type) {
     case 'entry':
       return highlightEntries(frame, [target]);

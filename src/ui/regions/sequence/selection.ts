@@ -12,7 +12,7 @@ import {
   type SequenceIndex,
   sequenceEventAt,
 } from '../../../view/index.ts';
-import type { Selectable } from '../../core/stores/selection.ts';
+import { markedItemOf, type Selectable } from '../../core/stores/selection.ts';
 import type { DiagramHighlight } from './layout/primitives.ts';
 
 export function selectableOf(event: SequenceEvent): Selectable | undefined {
@@ -23,8 +23,9 @@ export function selectableOf(event: SequenceEvent): Selectable | undefined {
 }
 
 /** The event that stands for a selected item: a call's latest request, or an entry's append at its leader. */
-export function idOfSelectable(index: SequenceIndex, item: Selectable): number | undefined {
-  switch (item.type) {
+export function idOfSelectable(index: SequenceIndex, selected: Selectable): number | undefined {
+  const item = markedItemOf(selected);
+  switch (item?.type) {
     case 'flight':
       return findEventAt(index, item.sentAt, (event) => event.type === 'message' && event.flight === item.flight)?.id;
     case 'event':

@@ -28,6 +28,11 @@ it('highlights the entries of a MsgApp or an acknowledgement, and none for a hea
   expect(highlightFor(frame, { type: 'flight', flight: 99, sentAt: 0 }).entries).toEqual([]);
 });
 
+it('highlights the entry that a question is about', () => {
+  const subject = { type: 'entry', term: 2, index: 4 } as const;
+  expect(highlightFor(frame, { type: 'question', subject, askedAt: 0 }).entries).toEqual(['2/4']);
+});
+
 it('highlights the same entry on every member and the entry of a call, but never an empty cell', () => {
   const cell = { term: 2, index: 4, call: 5 };
   expect(isHighlighted(highlightFor(frame, { type: 'entry', term: 2, index: 4 }), cell)).toBe(true);

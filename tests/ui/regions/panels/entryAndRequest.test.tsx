@@ -47,6 +47,7 @@ it('leads from a cell to the entry that it replaced, its request and the event o
   await click('button', 'Content');
   await click('dd button', 'put color red');
   await click('[data-request-state="waiting"]');
+  expect(page.querySelector('[data-lost]')).not.toBeNull();
   expect([...page.querySelectorAll('[data-inspected] tbody th')].map((cell) => cell.textContent.trim())).toEqual([
     'Replicate not finished',
     'Committed',

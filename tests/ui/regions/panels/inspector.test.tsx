@@ -16,9 +16,9 @@ import type { Run } from '../../../../src/workers/index.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { createSceneRun, put, type Scene } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
+import { openCluster } from '../headline/typedCluster.ts';
 
-async function open(scene: Scene) {
-  const run = createSceneRun(scene);
+async function open(scene: Scene, run = createSceneRun(scene)) {
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun(scene));
   const page = document.createElement('div');
   createTestRoot(page, { usesAct: false }).render(
@@ -93,6 +93,30 @@ it('shows a stale leader’s progress, and the action behind a cut link and a pa
   await click('User action');
   expect(run.playhead()).toBe(2_150_000);
   await shows('Direct effects');
+});
+
+it('opens the causes of an embedded answer with one click', async () => {
+  const { run, select, cells, click, app } = await open('partition');
+  const answer = await run.query('why', run.playhead(), { type: 'role', member: 4 }, true);
+  const decision = answer?.chain.find(({ reason }) => reason.type === 'decided');
+  select(decision && { type: 'event', ref: decision.ref });
+  await click('All causes');
+  expect(app.selection.getState().selected?.type).toBe('question');
+  await vi.waitUntil(() => cells('[aria-label="Causes, earliest first"]').length > 0, { timeout: WAIT_TIMEOUT_MS });
+});
+
+it('says that a member has been removed, before and after its exit', async () => {
+  const { run, type, idOf } = openCluster(5);
+  await type('member list');
+  await type('fault isolate 5');
+  const { select, shows, text } = await open('open', run);
+  select({ type: 'member', member: 5 });
+  await shows('commitIndex');
+  expect(text()).not.toContain('removed');
+  await type(`member remove ${idOf('n5')}`, 3);
+  await shows('It has been removed from the cluster.currentTerm');
+  await type('fault heal', 3);
+  await shows('in memory.It has been removed from the cluster.');
 });
 
 it('opens a vote on the quorum card as its request', async () => {

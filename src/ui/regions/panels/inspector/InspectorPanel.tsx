@@ -76,7 +76,7 @@ function viewOf(item: Selectable | undefined): ReactNode {
     case 'link':
       return <LinkView a={item.a} b={item.b} />;
     case 'question':
-      return <QuestionView subject={item.subject} askedAt={item.askedAt} />;
+      return <QuestionView subject={item.subject} askedAt={item.askedAt} opensCauses={item.opensCauses} />;
     case 'wall':
       return <WallView wall={item.wall} />;
     default:

@@ -6,6 +6,7 @@ import {
   type MemberFrame,
   type MemberRaftState,
   memberRevision,
+  memberState,
   membersValue,
   numberValue,
   ROLE_OF,
@@ -44,6 +45,7 @@ function StoppedMember({ shown }: { readonly shown: MemberFrame }) {
       links={<WhyLink subject={{ type: 'role', member }} />}
     >
       <p>{texts.down}</p>
+      <Removal shown={shown} />
       {stored !== undefined && (
         <Section title={texts.onDisk}>
           <Fields layout="row">
@@ -53,6 +55,11 @@ function StoppedMember({ shown }: { readonly shown: MemberFrame }) {
       )}
     </InspectorView>
   );
+}
+
+function Removal({ shown }: { readonly shown: MemberFrame }) {
+  const texts = useInspectorTexts().member;
+  return memberState(shown) === 'removed' && <p>{texts.removed}</p>;
 }
 
 interface RunningProps {
@@ -85,6 +92,7 @@ function RunningMember({ shown, state, playhead }: RunningProps) {
         hasFollowers && { id: 'timers', title: texts.timers, content: <Timers state={state} playhead={playhead} /> },
       ]}
     >
+      <Removal shown={shown} />
       <Fields layout="row">
         <PersistentFields term={term} vote={vote} last={{ term: lastTerm, index: lastIndex }} />
         <ValueField name="commitIndex" value={numberValue(state.commit)} />

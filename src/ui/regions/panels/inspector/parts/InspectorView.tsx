@@ -23,15 +23,17 @@ interface InspectorViewProps {
   readonly links?: ReactNode;
   /** A `false` stands for a fold that does not apply. */
   readonly folds?: readonly (Fold | false)[];
+  /** The id of the fold that is open at first. */
+  readonly initialFold?: string | undefined;
   /** The end of the footer, such as a citation or buttons that change the run. */
   readonly trailing?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function InspectorView({ title, subtitle, links, folds = [], trailing, children }: InspectorViewProps) {
+export function InspectorView({ title, subtitle, links, folds = [], initialFold, trailing, children }: InspectorViewProps) {
   const slot = useContext(TitleSlot);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
-  const [openId, setOpenId] = useState<string>();
+  const [openId, setOpenId] = useState(initialFold);
   const scroller = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const offered = folds.filter((fold) => fold !== false);

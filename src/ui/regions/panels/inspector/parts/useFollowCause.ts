@@ -16,8 +16,8 @@ export function useFollowCause(): (item: Selectable, time?: number) => void {
 }
 
 /** Returns a callback that opens the answer as of the playhead, and then pauses at `time` if one is given. */
-export function useAsk(subject: WhySubject): (time?: number) => void {
+export function useAsk(subject: WhySubject, opensCauses = false): (time?: number) => void {
   const follow = useFollowCause();
   const run = useRun();
-  return (time) => follow({ type: 'question', subject, askedAt: run.playhead() }, time);
+  return (time) => follow({ type: 'question', subject, askedAt: run.playhead(), opensCauses }, time);
 }

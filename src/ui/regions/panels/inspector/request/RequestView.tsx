@@ -6,7 +6,7 @@ import { describeApiError } from '../../../../../console/index.ts';
 import { callLabel, phaseTimesOf } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
-import { describeResult } from '../../../../core/format/describeCall.ts';
+import { describeLostWrite, describeResult } from '../../../../core/format/describeCall.ts';
 import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
@@ -26,6 +26,7 @@ export function RequestView({ call }: { readonly call: number }) {
   const { request: messages, entry: entryMessages } = allMessages.requestInspector;
   const hidesOutcomes = !useDisclosure().outcomes;
   const sentence = useFrame((frame) => describeResult(frame, call, allMessages, hidesOutcomes)?.full);
+  const loss = useFrame((frame) => (hidesOutcomes ? undefined : describeLostWrite(frame, call, allMessages)));
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);
@@ -74,6 +75,7 @@ export function RequestView({ call }: { readonly call: number }) {
     >
       {error !== undefined && <p>{describeApiError(error).text}</p>}
       {sentence !== undefined && <p data-result>{sentence}</p>}
+      {loss !== undefined && <p data-lost>{loss}</p>}
       {main?.content}
     </InspectorView>
   );

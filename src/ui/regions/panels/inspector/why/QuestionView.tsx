@@ -5,7 +5,7 @@ import type { WhySubject } from '../../../../../view/index.ts';
 import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
-import type { Selectable } from '../../../../core/stores/selection.ts';
+import { itemOfSubject } from '../../../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
@@ -19,9 +19,10 @@ import { useWhyTexts } from './useWhyTexts.ts';
 interface QuestionProps {
   readonly subject: WhySubject;
   readonly askedAt: number;
+  readonly opensCauses?: boolean | undefined;
 }
 
-export function QuestionView({ subject, askedAt }: QuestionProps): ReactNode {
+export function QuestionView({ subject, askedAt, opensCauses }: QuestionProps): ReactNode {
   const texts = useWhyTexts();
   const { labels } = texts;
   const run = useRun();
@@ -35,12 +36,13 @@ export function QuestionView({ subject, askedAt }: QuestionProps): ReactNode {
 
   const { summary, election } = answer;
   const effects = [...answer.optionEffects, ...(clusterEffects ?? [])];
-  const item = itemOf(subject);
+  const item = itemOfSubject(subject);
   return (
     <InspectorView
       title={texts.question(answer.question)}
       subtitle={hasMoved && <LinkButton onClick={() => run.seek(time)}>{labels.askedAt(formatClock(time))}</LinkButton>}
       links={item && <InspectLink item={item}>{labels.items[item.type]}</InspectLink>}
+      initialFold={opensCauses ? 'causes' : undefined}
       folds={[
         {
           id: 'causes',
@@ -60,11 +62,4 @@ export function QuestionView({ subject, askedAt }: QuestionProps): ReactNode {
       <EvidenceView evidence={answer.evidence} onSeek={run.seek} />
     </InspectorView>
   );
-}
-
-/** The entry, request or member that the question is about. */
-function itemOf(subject: WhySubject): Extract<Selectable, { type: 'entry' | 'call' | 'member' }> | undefined {
-  if ('index' in subject) return { type: 'entry', term: subject.term, index: subject.index };
-  if ('call' in subject) return { type: 'call', call: subject.call };
-  return 'member' in subject ? { type: 'member', member: subject.member } : undefined;
 }

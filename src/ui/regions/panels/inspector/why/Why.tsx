@@ -17,6 +17,7 @@ export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
   const headingId = useId();
   const answer = useAnswer(subject);
   const ask = useAsk(subject);
+  const askForCauses = useAsk(subject, true);
   const isPartMissing = useRunState((state) => state.isPartMissing);
   if (answer === undefined) return isPartMissing ? <ChunkError /> : null;
   return (
@@ -27,7 +28,7 @@ export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
       </p>
       <EvidenceView evidence={answer.evidence} onSeek={ask} />
       <p>
-        <LinkButton onClick={() => ask()}>{texts.labels.allCauses}</LinkButton>
+        <LinkButton onClick={() => askForCauses()}>{texts.labels.allCauses}</LinkButton>
       </p>
     </section>
   );
