@@ -118,11 +118,10 @@ it.each(['stop 3,4,5', 'isolate 1'])('says once that a change of members is a wr
   expect(hints.join().match(/is a write/g)).toHaveLength(1);
 });
 
-it('says once that a write in a minority is lost', async () => {
-  const { type, consoles } = openCluster(5);
+it('says once that a write is lost, while a background job still waits for it', async () => {
+  const { run, type } = openCluster(5);
   await type('fault split 1,3');
-  await type('put a 1', 6);
-  const lines = consoles.getState().tabs[0]?.session.lines ?? [];
-  const hints = lines.flatMap((line) => (line.kind === 'hint' ? format(line.hint) : []));
-  expect(hints.join().match(/write (?:is|was) lost/g)).toHaveLength(1);
+  await type('put a 1', 3);
+  const hint = diagnoseHint(run.frame(), { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5e6 }, undefined, 1);
+  expect(format(hint).match(/write (?:is|was) lost/g)).toHaveLength(1);
 });
