@@ -80,6 +80,7 @@ export async function measureDiagram(page: Page): Promise<DiagramTimes> {
   const messages = await page.evaluate<number>(
     `etcdscope.run().recording().batches.reduce((sum, { kind }) => sum + kind.filter((code) => code === ${ROW_KIND.send}).length, 0)`,
   );
+  await page.getByRole('checkbox', { name: 'Details' }).check();
   const pans = [];
   for (const [zoom, presses] of ZOOMS) {
     const stamps = await page.evaluate<number[]>(`(async () => {

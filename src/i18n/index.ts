@@ -37,5 +37,6 @@ export const LANGUAGES: readonly { readonly language: Language; readonly name: s
 export async function loadMessages(language: Language): Promise<Messages> {
   return language === 'en' ? (await import('./en/index.ts')).en : (await import('./zh/index.ts')).zh;
 }
+export { duration } from './en/whyWording.ts';
 export { describeKeyOperation, explainValue, labelKeyOperation } from './formatHistoryExercise.ts';
 export { partsOf, type RichText } from './richText/proposals.ts';

@@ -5,7 +5,7 @@ import { memoize } from './frame/discreteState.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { type ElectionOperation, type RequestOperation, requestOperationOf } from './frame/operations.ts';
 import { hasBusyClients } from './frame/workload.ts';
-import { awaitedElectionRow, electionStatusOf, type PhaseRowData, rowOf } from './phases/phaseRow.ts';
+import { awaitedElectionRow, electionStatusOf, hasPhases, type PhaseRowData, rowOf } from './phases/phaseRow.ts';
 import { frontRunner } from './selectors/election.ts';
 
 /** @param exampleCalls see `HeadlineOptions` */
@@ -46,16 +46,12 @@ function openElection(frame: Frame, elections: readonly ElectionOperation[]): El
   return open.findLast(({ phase }) => phase === 'leader') ?? open.find(({ member }) => member === leading) ?? open[0];
 }
 
-/** With these switches, a request does not wait for its phases. */
-const SKIPS_PHASES = { write: ['answer-before-commit'], read: ['local-read', 'lease-read'] } as const;
-
 /** A command that makes several requests has no phases. Among many typed requests, the row would change too often. */
 function statedRequest(frame: Frame, { activity }: Explanation): RequestOperation | undefined {
   if (frame.faults.workload === undefined && hasBusyClients(frame)) return undefined;
   const subject = activity?.type === 'result' ? activity.result : activity;
   const request = subject && 'call' in subject ? requestOperationOf(frame.operations, subject.call) : undefined;
-  if (request === undefined || request.type === 'local') return undefined;
-  if (SKIPS_PHASES[request.type].some((name) => frame.unsafe.includes(name))) return undefined;
+  if (request === undefined || !hasPhases(frame, request)) return undefined;
   const { command, partOf, typed } = request.call;
   return (command ?? partOf ?? typed) === undefined ? request : undefined;
 }

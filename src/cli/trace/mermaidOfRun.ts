@@ -13,7 +13,15 @@ import {
   SECOND,
   SendRow,
 } from '../../sim/index.ts';
-import { createRecording, MERMAID_MAX_TEXT_SIZE, mermaidLines, record, sequenceOf, type TimeRange } from '../../view/index.ts';
+import {
+  createRecording,
+  MERMAID_MAX_TEXT_SIZE,
+  mermaidLines,
+  record,
+  sequenceIds,
+  sequenceOf,
+  type TimeRange,
+} from '../../view/index.ts';
 import { rowBudgetError } from '../shared/rowBudget.ts';
 
 export function* mermaidOfRun(
@@ -46,7 +54,8 @@ export function* mermaidOfRun(
   }
   if (run.kernel.now < range.to) throw rowBudgetError(maxRows, run.kernel.now);
   let length = 0;
-  for (const line of mermaidLines(sequenceOf(recording), range, { hidden: [] }, mermaidLabels(ENGLISH))) {
+  const index = sequenceOf(recording);
+  for (const line of mermaidLines(index, sequenceIds(index, range, { hidden: [] }), mermaidLabels(ENGLISH))) {
     length += line.length + 1;
     yield line;
   }

@@ -1,4 +1,5 @@
 /** Messages of the sequence diagram. */
+import { list } from './lists.ts';
 
 export const sequence = {
   hint: 'Select an arrow or a mark to see its causal past and future. Drag to pan; scroll or pinch to zoom.',
@@ -7,6 +8,11 @@ export const sequence = {
     'Left and right arrows select the previous and next event; up and down change the lane. Enter inspects the event, and Shift+Enter moves ' +
     'the playhead to it. Plus and minus zoom, Shift with an arrow pans, Home shows the whole run, and End the latest activity. ' +
     'The Events tab lists the same events as text.',
+  plainKeys:
+    'Left and right arrows select the previous and next event; up and down change the lane. Enter inspects the event, and Shift+Enter moves ' +
+    'the playhead to it. Details shows every event, and lets you zoom.',
+  details: 'Details',
+  decidingPath: 'The events that decided the outcome',
   inspect: 'Inspect',
   zoomIn: 'Zoom in (+)',
   zoomOut: 'Zoom out (−)',
@@ -46,7 +52,7 @@ export const sequence = {
     savePrint: (format: string) => `Save as ${format}, black on white`,
     copyMermaid: 'Copy as Mermaid text',
     saveMermaid: 'Save as Mermaid text',
-    copied: 'Copied the visible range as Mermaid text',
+    copied: 'Copied the diagram as Mermaid text',
     failed: 'The diagram could not be exported',
     title: (from: string, to: string) => `Sequence diagram from ${from} to ${to}`,
   },
@@ -78,5 +84,34 @@ export const sequence = {
     ignores: (name: string) => `ignores ${name}`,
     timeout: 'timed out',
     canceled: 'cancelled',
+  },
+  /** The labels of the plain diagram. */
+  plain: {
+    splitVote: 'Split vote',
+    shortPhases: { answered: 'Reply', confirmingRead: 'Confirm', reading: 'Reply' },
+    repairs: {
+      overwrite: (names: readonly string[]) => `The leader overwrites conflicting entries on ${list(names)}`,
+      catchUp: (names: readonly string[]) => `The leader sends the missing entries to ${list(names)}`,
+      contact: (names: readonly string[]) => `The leader reaches ${list(names)}`,
+    },
+    shortRepairs: { overwrite: 'Log repair', catchUp: 'Catch-up', contact: 'The leader reaches its followers' },
+    later: (duration: string) => `${duration} later`,
+    key: { fsync: 'on disk', commit: 'committed', lost: 'lost', path: 'decided the outcome' },
+    down: 'down',
+    withTerm: (text: string, term: number) => `${text}, term ${term}`,
+    stepsDown: 'steps down',
+    follows: (name: string) => `follows ${name}`,
+    votes: (have: number, voters: number) => `${have} of ${voters} votes`,
+    committed: 'committed',
+    committedBy: (have: number, voters: number) => `${have} of ${voters}: committed`,
+    deletes: (what: string) => `deletes ${what}`,
+    deletesFrom: (index: number) => `deletes from entry ${index} on`,
+    andMore: (first: string, count: number) => `${first} and ${count} more`,
+    mismatch: (index: number) => `rejected: no match at ${index}`,
+    laterTerm: (term: number) => `reply: the term is ${term}`,
+    refusals: { voted: 'already voted', newerLog: 'log too old', hearsLeader: 'has a leader', laterTerm: 'old term' },
+    because: (text: string, reason: string) => `${text}: ${reason}`,
+    noResponse: 'no response yet',
+    keys: (count: number) => (count === 0 ? 'not found' : `${count} ${count === 1 ? 'key' : 'keys'}`),
   },
 };

@@ -103,8 +103,8 @@ export function createAppServices(
   const sequence = createSequenceStore();
   arrangement.subscribe(({ selected, subject }, before) => {
     if (selected !== before.selected) selection.setState({ selected });
-    // As a subject, the diagram starts at the latest activity.
-    if (subject !== before.subject && subject?.region === 'sequence') sequence.getState().setRange(undefined, 'activity');
+    // As a subject, the diagram is plain.
+    if (subject !== before.subject && subject?.region === 'sequence') sequence.setState({ hasDetails: false });
   });
   runs.subscribe((now, before) => {
     if (now.run === before.run) return;

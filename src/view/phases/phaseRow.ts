@@ -51,6 +51,13 @@ const PHASES = {
   election: ['timeout', 'preVote', 'vote', 'leader'],
 } as const;
 
+/** With these switches, an operation does not wait for its phases. */
+const SKIPS_PHASES = { write: ['answer-before-commit'], read: ['local-read', 'lease-read'], election: [] } as const;
+
+export function hasPhases({ unsafe }: Frame, { type }: TrackedOperation): boolean {
+  return type !== 'local' && !SKIPS_PHASES[type].some((name) => unsafe.includes(name));
+}
+
 export function rowOf(frame: Frame, operation: TrackedOperation): PhaseRowData {
   return operation.type === 'election' ? electionRow(frame, operation) : requestRow(frame, operation);
 }

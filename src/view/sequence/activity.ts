@@ -1,5 +1,5 @@
 /** Finds bursts of activity, such as an election or a write, between the idle stretches in which only heartbeats are sent. */
-import { SEQUENCE_KINDS, type SequenceFilter, type SequenceKind, type TimeRange } from './events.ts';
+import { PAUSE, SEQUENCE_KINDS, type SequenceFilter, type SequenceKind, type TimeRange } from './events.ts';
 import { adjacentSequenceId, firstIdAfter } from './readEvents.ts';
 import type { SequenceIndex } from './sequenceIndex.ts';
 
@@ -11,8 +11,6 @@ export interface TrafficSpan extends TimeRange {
 }
 
 const ACTIVE_KINDS: readonly SequenceKind[] = ['client', 'election', 'replication', 'read', 'snapshot', 'peer', 'role', 'fault'];
-/** A pause with no such message in flight ends a burst if it is longer than this, µs. It exceeds a usual fsync. */
-const MAX_PAUSE = 15_000;
 /** The events examined in each direction. */
 const MAX_EVENTS = 200;
 
@@ -35,7 +33,7 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
       if (id === undefined) break;
       const begins = at[id] ?? 0;
       const ends = endOf(id);
-      if (ends < from - MAX_PAUSE || begins > to + MAX_PAUSE) break;
+      if (ends < from - PAUSE || begins > to + PAUSE) break;
       isTruncated ||= count === MAX_EVENTS;
       if (count === MAX_EVENTS) break;
       isSilent &&= ends === begins;
@@ -44,15 +42,4 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
     }
   }
   return { from, to, isTruncated, isSilent };
-}
-
-/**
- * Like {@link activityAt}, for a diagram that can show only a few messages well: the latest burst with messages since an action,
- * without what came before that action.
- */
-export function messagesSince(index: SequenceIndex, since: number, time: number, filter: SequenceFilter): TrafficSpan | undefined {
-  const latest = activityAt(index, time, filter);
-  let burst = latest;
-  while (burst?.isSilent && burst.from > since) burst = activityAt(index, burst.from - 1, filter);
-  return burst === undefined || burst.isSilent || burst.to < since ? latest : { ...burst, from: Math.max(burst.from, since) };
 }

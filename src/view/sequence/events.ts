@@ -114,6 +114,11 @@ export type SequenceEvent = SequenceEventBody & {
   readonly row: Row;
 };
 
+export type MessageEvent = Extract<SequenceEvent, { readonly type: 'message' }>;
+
+/** A time without messages in flight ends a burst of activity if it is longer than this, µs. It exceeds a usual fsync. */
+export const PAUSE = 15_000;
+
 /** The interval in which a fault was active. */
 export interface FaultBand {
   /** The id of its `fault` event. */

@@ -3,8 +3,8 @@
 import { replaceControlChars } from '../../base/index.ts';
 import { ordinalsUpTo } from '../../sim/index.ts';
 import type { FlightKind } from '../frame/frame.ts';
-import type { Lane, SequenceEvent, SequenceFilter, TimeRange } from './events.ts';
-import { sequenceEventAt, sequenceIds } from './readEvents.ts';
+import type { Lane, SequenceEvent } from './events.ts';
+import { sequenceEventAt } from './readEvents.ts';
 import type { SequenceIndex } from './sequenceIndex.ts';
 
 /** Mermaid's default `maxTextSize`, in characters. It draws an error instead of a longer diagram. */
@@ -27,28 +27,18 @@ const RESPONSES: readonly FlightKind[] = [
   'readIndexAnswer',
 ];
 
-export function mermaidText(
-  index: SequenceIndex,
-  range: TimeRange,
-  filter: SequenceFilter,
-  labels: MermaidLabels,
-  until: number,
-): string {
-  return `${[...mermaidLines(index, range, filter, labels, until)].join('\n')}\n`;
+/** @param ids of the events to write @param until later losses are left out */
+export function mermaidText(index: SequenceIndex, ids: readonly number[], labels: MermaidLabels, until: number): string {
+  return `${[...mermaidLines(index, ids, labels, until)].join('\n')}\n`;
 }
 
-/**
- * The lines of the events that begin in the range. Clients come first, then the members. Events and losses after `until` are left
- * out.
- */
+/** Clients come first, then the members. */
 export function* mermaidLines(
   index: SequenceIndex,
-  range: TimeRange,
-  filter: SequenceFilter,
+  ids: readonly number[],
   labels: MermaidLabels,
   until = Number.POSITIVE_INFINITY,
 ): Generator<string> {
-  const ids = sequenceIds(index, { ...range, to: Math.min(range.to, until) }, filter);
   const { from: senders, to: receivers } = index.columns;
   const lanes = new Set<Lane>(ordinalsUpTo(index.recording.members));
   for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);

@@ -28,6 +28,7 @@ import {
 import { batchAt } from '../fold/rowStore.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
+import { addSubject, createSubjects, type Subjects } from './exchange/subjects.ts';
 import { addBoot, addFault, type FaultBands } from './faultBands.ts';
 import { kindCode, messageKindCode } from './kindCodes.ts';
 
@@ -81,6 +82,7 @@ export interface SequenceIndex {
   /** In the order of `SEQUENCE_KINDS`. */
   readonly kinds: readonly KindIndex[];
   readonly faults: FaultBands;
+  readonly subjects: Subjects;
   /** For each role event, the id of the same process's previous one. */
   readonly previousRole: Map<number, number>;
   /** The id of each call's latest request, and the journal order of its action. */
@@ -130,6 +132,7 @@ function createIndex(recording: Recording): SequenceIndex {
     columns: createColumns(recording.count - recording.first),
     kinds: SEQUENCE_KINDS.map(() => ({ ids: [], latestEnd: [], byLane: new Map(), lostByLane: new Map() })),
     faults: { bands: [], active: new Map(), startedAt: new Map() },
+    subjects: createSubjects(),
     previousRole: new Map(),
     requestOfCall: new Map(),
     orderOfCall,
@@ -193,7 +196,10 @@ function addBatch(index: SequenceIndex, { rows, start }: ReturnType<typeof batch
       if ((phases & (1 << phase)) === 0) continue;
       for (let i = first; i < end; i++) {
         index.position = start + i;
-        if (phaseOf(rows, i) === phase) addRow(index, rowAt(rows, i, currentRow));
+        if (phaseOf(rows, i) !== phase) continue;
+        const id = index.count;
+        addRow(index, rowAt(rows, i, currentRow));
+        if (index.count > id) addSubject(index, currentRow, id);
       }
     }
   }

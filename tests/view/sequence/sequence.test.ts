@@ -10,7 +10,6 @@ import {
   eventRefOfRow,
   faultBandsIn,
   findEventOfRef,
-  messagesSince,
   record,
   type SequenceIndex,
   sampleEvents,
@@ -103,12 +102,6 @@ describe('the sequence model', { tags: 'long' }, () => {
     expect(write).toEqual({ from: 1_500_000, to: expect.closeTo(1_543_000, -4), isTruncated: false, isSilent: false });
     expect(activityAt(index, 2_100_000, ALL)).toEqual(write);
     expect(activityAt(index, 2_200_000, ALL)).toMatchObject({ from: 2_150_000, isSilent: true });
-  });
-
-  it('prefers the messages since an action to a later silent event, and leaves out earlier ones', async () => {
-    const { index } = await load();
-    expect(messagesSince(index, 1_510_000, 2_200_000, ALL)).toMatchObject({ from: 1_510_000, isSilent: false });
-    expect(messagesSince(index, 2_150_000, 2_200_000, ALL)).toMatchObject({ from: 2_150_000, isSilent: true });
   });
 
   it('lists the messages in flight at an instant, and folds the most numerous kinds', async () => {

@@ -6,6 +6,8 @@ import type { SequenceFilter, SequenceKind, TimeRange } from '../../../view/inde
 export type FollowMode = 'activity' | 'playhead' | 'off';
 
 export interface SequenceView {
+  /** Without Details, the diagram shows one exchange, and ignores the range, the follow mode and the filter. */
+  readonly hasDetails: boolean;
   /** The range that the diagram shows, or last showed. Undefined until it is opened. It can change in every frame of playback. */
   readonly range: TimeRange | undefined;
   readonly follow: FollowMode;
@@ -23,6 +25,7 @@ export type SequenceStore = StoreApi<SequenceView>;
 
 export function createSequenceStore(): SequenceStore {
   return createStore<SequenceView>()((set, get) => ({
+    hasDetails: false,
     range: undefined,
     follow: 'activity',
     filter: { hidden: ['heartbeat'] },

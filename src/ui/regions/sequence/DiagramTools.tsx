@@ -1,10 +1,11 @@
-/** The diagram's controls: zoom, following, the filter and the exports. */
+/** The diagram's controls. Details and the exports are always there, and Details adds zoom, following and the filter. */
 import { type Messages, mermaidLabels } from '../../../i18n/index.ts';
-import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
+import { MERMAID_MAX_TEXT_SIZE, mermaidText, sequenceIds, type TimeRange } from '../../../view/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
 import { unsafeNotice } from '../../components/unsafe/unsafeNotice.ts';
+import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
@@ -15,12 +16,27 @@ import type { FollowMode } from '../../core/stores/sequence.ts';
 import type { DiagramController } from './controller.ts';
 import type { ImageFormat } from './exportDiagram.ts';
 import { KindFilter } from './KindFilter.tsx';
+import type { DiagramInput } from './layout/primitives.ts';
 import styles from './SequenceDiagram.module.css';
 import { ZoomButtons } from './ZoomButtons.tsx';
 
 const FOLLOW_MODES: readonly FollowMode[] = ['activity', 'playhead', 'off'];
 
-export function DiagramTools({ controller }: { readonly controller: DiagramController }) {
+export function DiagramHeader({ controller }: { readonly controller: DiagramController }) {
+  const messages = useMessages();
+  const hasDetails = useSequenceView((view) => view.hasDetails);
+  return (
+    <ViewHeader title={messages.workbench.tabs.sequence} hidesTitle className={styles.header}>
+      <label className={styles.details}>
+        <input type="checkbox" checked={hasDetails} onChange={({ target }) => controller.setDetails(target.checked)} />
+        {messages.sequence.details}
+      </label>
+      <ExportMenu controller={controller} />
+    </ViewHeader>
+  );
+}
+
+export function DetailTools({ controller }: { readonly controller: DiagramController }) {
   const texts = useMessages().sequence;
   const follow = useSequenceView((view) => view.follow);
   return (
@@ -46,7 +62,6 @@ export function DiagramTools({ controller }: { readonly controller: DiagramContr
         }))}
       />
       <KindFilter />
-      <ExportMenu controller={controller} />
     </div>
   );
 }
@@ -81,7 +96,7 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     const input = controller.painted()?.input;
     if (input === undefined) return;
     const title = notice() === '' ? '' : `  title ${notice()}\n`;
-    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages), input.live) + title;
+    const text = mermaidText(input.index, shownIds(input), mermaidLabels(messages), input.live) + title;
     if (!isCopy) save(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
     if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => all.events.list.notCopied);
     else if (text.length > MERMAID_MAX_TEXT_SIZE)
@@ -99,14 +114,9 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     <Menu
       name="sequenceExport"
       label={texts.button}
-      kind="plain"
       align="end"
-      button={
-        <>
-          {texts.button}
-          <Icon name="down" />
-        </>
-      }
+      button={<Icon name="more" />}
+      iconOnly
       choices={[
         ...FORMATS.map((format) => {
           const text = (format.isPrint ? texts.savePrint : texts.save)(format.type.toUpperCase());
@@ -117,6 +127,10 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
       ]}
     />
   );
+}
+
+function shownIds({ exchange, index, range, filter, live }: DiagramInput): readonly number[] {
+  return exchange?.events.map(({ id }) => id) ?? sequenceIds(index, { ...range, to: Math.min(range.to, live) }, filter);
 }
 
 function fileName({ from }: TimeRange, extension: string): string {

@@ -2,12 +2,12 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatEvent } from '../../../i18n/index.ts';
-import type { SequenceEvent } from '../../../view/index.ts';
+import type { Exchange, SequenceEvent } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePainter } from '../../core/hooks.ts';
+import { useFrame, usePainter, useSequenceView } from '../../core/hooks.ts';
 import { createController } from './controller.ts';
-import { DiagramTools } from './DiagramTools.tsx';
+import { DetailTools, DiagramHeader } from './DiagramTools.tsx';
 import { diagramLabels } from './labels.ts';
 import { formatTick } from './layout/axis.ts';
 import styles from './SequenceDiagram.module.css';
@@ -24,6 +24,8 @@ export function SequenceDiagram() {
   const helpId = useId();
   const [caption, setCaption] = useState('');
   const [isFolded, setFolded] = useState(false);
+  const [exchange, setExchange] = useState<Exchange>();
+  const hasDetails = useSequenceView((view) => view.hasDetails);
   const describe = useMemo(
     () => (event: SequenceEvent | undefined) =>
       event === undefined ? '' : `${formatTick(event.at, 1)} ${formatEvent(messages, event)}`,
@@ -35,12 +37,22 @@ export function SequenceDiagram() {
     if (canvas.current !== null) controller.paint(canvas.current, size.current, labels);
     setCaption(describe(controller.selectedEvent()));
     setFolded(controller.painted()?.diagram.isFolded ?? false);
+    // An exchange that unfolds changes too often for a screen reader.
+    const shown = controller.painted()?.input.exchange;
+    if (!shown?.isUnfolding) setExchange(shown);
   }, 'second');
 
   useEffect(() => app.sequence.subscribe(({ filter }, before) => filter !== before.filter && app.scheduler.invalidate()), [app]);
 
   return (
-    <section className={styles.diagram} data-region="sequence" {...rootAttributes} aria-label={messages.workbench.tabs.sequence}>
+    <section
+      className={styles.diagram}
+      data-region="sequence"
+      data-is-plain={!hasDetails || undefined}
+      {...rootAttributes}
+      aria-label={messages.workbench.tabs.sequence}
+    >
+      {!rootAttributes['data-is-subject'] && <DiagramHeader controller={controller} />}
       <div
         ref={surface}
         className={styles.surface}
@@ -54,10 +66,11 @@ export function SequenceDiagram() {
       >
         <canvas ref={canvas} className={styles.canvas} />
       </div>
-      <DiagramTools controller={controller} />
-      <div className={hasCaption ? styles.caption : 'visually-hidden'}>
+      {hasDetails && <DetailTools controller={controller} />}
+      {exchange !== undefined && <DecidingPath exchange={exchange} />}
+      <div className={hasCaption && (hasDetails || caption !== '') ? styles.caption : 'visually-hidden'}>
         <p role="status">{caption}</p>
-        {caption === '' && <p>{isFolded ? texts.folded : texts.hint}</p>}
+        {caption === '' && hasDetails && <p>{isFolded ? texts.folded : texts.hint}</p>}
         {hasCaption && caption !== '' && (
           <Button className={styles.inspect} onClick={() => app.inspect()}>
             {texts.inspect}
@@ -65,8 +78,22 @@ export function SequenceDiagram() {
         )}
       </div>
       <p id={helpId} hidden>
-        {texts.keys}
+        {hasDetails ? texts.keys : texts.plainKeys}
       </p>
     </section>
+  );
+}
+
+/** Tells screen readers what the strong arrows show. */
+function DecidingPath({ exchange }: { readonly exchange: Exchange }) {
+  const messages = useMessages();
+  return (
+    <ol className="visually-hidden" aria-label={messages.sequence.decidingPath}>
+      {exchange.events
+        .filter(({ id }) => exchange.path.has(id))
+        .map((event) => (
+          <li key={event.id}>{formatEvent(messages, event)}</li>
+        ))}
+    </ol>
   );
 }

@@ -5,9 +5,10 @@
 import {
   activityAt,
   adjacentSequenceId,
+  type Exchange,
+  exchangeAt,
   firstIdAfter,
   firstIdFrom,
-  messagesSince,
   type SequenceEvent,
   type SequenceIndex,
   sequenceEventAt,
@@ -23,10 +24,10 @@ import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import { createDiagramCanvas, fontSizeOf } from './diagramCanvas.ts';
 import type { GestureTarget } from './gestures.ts';
-import { eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
+import { adjacentTarget, eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
 import type { Diagram, DiagramHighlight, DiagramInput, DiagramLabels } from './layout/primitives.ts';
 import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
-import { contains, fitActivity, followPlayhead, panRange, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
+import { contains, fitActivity, followPlayhead, panRange, rangeOf, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
 
 export interface DiagramController extends GestureTarget<SequenceEvent> {
   paint(canvas: HTMLCanvasElement, size: CanvasSize, labels: DiagramLabels): void;
@@ -34,6 +35,7 @@ export interface DiagramController extends GestureTarget<SequenceEvent> {
   painted(): { readonly input: DiagramInput; readonly diagram: Diagram } | undefined;
   selectedEvent(): SequenceEvent | undefined;
   follow(mode: FollowMode): void;
+  setDetails(hasDetails: boolean): void;
 }
 
 /** The selection, resolved in one index. */
@@ -47,8 +49,6 @@ interface Resolved {
 
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
 const MIN_SPAN_IN_LATENCIES = 5;
-/** In a narrower diagram, a burst within a range of seconds is a single stroke, px. */
-const NARROW = 600;
 
 export function createController({ arrangement, runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
@@ -60,6 +60,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
   let pinnedAt: number | undefined;
   /** Finding a burst is slow under load, and the result is the same anywhere between two events. */
   const followedActivity = createLatestCache<ReturnType<typeof activityAt>>();
+  const followedExchange = createLatestCache<Exchange | undefined>();
+  const distinctExchange = createLatestCache<Exchange | undefined>();
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
@@ -70,8 +72,9 @@ export function createController({ arrangement, runs, selection, sequence, sched
     if (state.range?.from !== range.from || state.range.to !== range.to || state.follow !== follow) state.setRange(range, follow);
   }
 
+  /** The plain diagram has no range to move. */
   function move(range: TimeRange, follow: FollowMode): void {
-    setRange(range, follow);
+    if (sequence.getState().hasDetails) setRange(range, follow);
     scheduler.invalidate();
   }
 
@@ -100,22 +103,27 @@ export function createController({ arrangement, runs, selection, sequence, sched
     setRange(revealTime(keepsRange ? range : fitted, time, run().live()), follow);
   }
 
-  function followedRange(index: SequenceIndex, width: number): TimeRange {
+  function followedRange(index: SequenceIndex): TimeRange {
     const { range, follow, filter } = sequence.getState();
     const playhead = run().playhead();
     if (range !== undefined && (follow === 'off' || pinnedAt === run().journal().length)) return range;
     if (range !== undefined && follow === 'playhead') return followPlayhead(range, playhead);
-    const isFocused = width < NARROW || arrangement.getState().subject?.region === 'sequence';
-    const lastAction = isFocused
-      ? run()
-          .journal()
-          .findLast(({ at }) => at <= playhead)
-      : undefined;
-    const since = isFocused ? (lastAction?.at ?? 0) : undefined;
-    const activity = followedActivity([index, run().recording().count, firstIdAfter(index, playhead), filter, since], () =>
-      since === undefined ? activityAt(index, playhead, filter) : messagesSince(index, since, playhead, filter),
+    const activity = followedActivity([index, run().recording().count, firstIdAfter(index, playhead), filter], () =>
+      activityAt(index, playhead, filter),
     );
     return fitActivity(activity, playhead, range, minSpan());
+  }
+
+  /** Undefined with Details, and before the first election. It keeps its identity while it does not change. */
+  function shownExchange(index: SequenceIndex, live: number, selectedId: number | undefined): Exchange | undefined {
+    if (sequence.getState().hasDetails) return undefined;
+    const playhead = run().playhead();
+    const pinnedId = pinnedAt === run().journal().length ? selectedId : undefined;
+    return followedExchange([index, firstIdAfter(index, live), firstIdAfter(index, playhead), pinnedId], () => {
+      const selected = pinnedId === undefined ? undefined : sequenceEventAt(index, pinnedId, live);
+      const exchange = exchangeAt({ index, frame: run().frame(), live }, playhead, selected);
+      return distinctExchange([index, signatureOf(exchange)], () => exchange);
+    });
   }
 
   function selectedEvent(): SequenceEvent | undefined {
@@ -131,16 +139,37 @@ export function createController({ arrangement, runs, selection, sequence, sched
 
   function selectAdjacent(direction: 1 | -1): void {
     const index = sequenceOf(run().recording());
-    const { from, to } = rangeNow();
-    const start = selectedEvent()?.id ?? (direction === 1 ? firstIdFrom(index, from) - 1 : firstIdAfter(index, to));
-    const id = adjacentSequenceId(index, start, direction, sequence.getState().filter);
+    const current = selectedEvent()?.id;
+    const id =
+      painted?.input.exchange === undefined
+        ? adjacentInRange(index, current, direction)
+        : adjacentTarget(painted.diagram, current, direction);
     const { live } = disclosedTimeline(run(), arrangement.getState().disclosure);
     if (id !== undefined && id < firstIdAfter(index, live)) select(sequenceEventAt(index, id));
+  }
+
+  function adjacentInRange(index: SequenceIndex, current: number | undefined, direction: 1 | -1): number | undefined {
+    const { from, to } = rangeNow();
+    const start = current ?? (direction === 1 ? firstIdFrom(index, from) - 1 : firstIdAfter(index, to));
+    return adjacentSequenceId(index, start, direction, sequence.getState().filter);
   }
 
   function follow(mode: FollowMode): void {
     pinnedAt = undefined;
     move(rangeNow(), mode);
+  }
+
+  /** Details begins with what the plain diagram has shown, and follows the activity if that is still the latest. */
+  function setDetails(hasDetails: boolean): void {
+    const { index, exchange } = painted?.input ?? {};
+    const part = exchange?.parts.findLast((each) => spanOf(each) > 0);
+    if (index !== undefined && part !== undefined) {
+      const range = fitActivity({ ...part, isTruncated: false, isSilent: false }, part.from, undefined, minSpan());
+      const latest = activityAt(index, run().playhead(), sequence.getState().filter);
+      setRange(range, latest !== undefined && latest.from > range.to ? 'off' : 'activity');
+    }
+    sequence.setState({ hasDetails });
+    scheduler.invalidate();
   }
 
   function timeAt(x: number): number {
@@ -154,21 +183,22 @@ export function createController({ arrangement, runs, selection, sequence, sched
       const { width, height } = size;
       if (width === 0 || height === 0) return;
       const index = sequenceOf(run().recording());
-      const { highlight } = resolveSelection(index);
-      const range = followedRange(index, width);
-      const { follow, filter } = sequence.getState();
-      setRange(range, follow);
+      const { highlight, id } = resolveSelection(index);
       const { live, segments } = disclosedTimeline(run(), arrangement.getState().disclosure);
+      const exchange = shownExchange(index, live, id);
+      const range = exchange === undefined ? followedRange(index) : rangeOf(exchange);
+      const { follow, filter } = sequence.getState();
+      if (exchange === undefined) setRange(range, follow);
       const playhead = run().playhead();
       const members = run().frame().members.length;
       const pxOf = (time: number) =>
         Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
       const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];
-      if (!painter.hasChanged([index, highlight, filter, labels, members, size, ...times])) return;
+      if (!painter.hasChanged([index, exchange, highlight, filter, labels, members, size, ...times])) return;
 
       const style = painter.styleOf(fontSizeOf(tokens, width, height / (members + 1)));
       const input: DiagramInput = {
-        ...{ index, segments, range, filter, live, playhead, highlight, width, height, labels },
+        ...{ index, exchange, segments, range, filter, live, playhead, highlight, width, height, labels },
         ...style,
         members: segments.reduce((most, { member }) => Math.max(most, member), members),
       };
@@ -210,6 +240,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
     showAll: () => move(wholeRun(run().live()), 'off'),
     showLatest: () => follow('activity'),
     follow,
+    setDetails,
+    isFixed: () => !sequence.getState().hasDetails,
     seek(time) {
       move(rangeNow(), 'off');
       movePlayhead(run(), scheduler, time);
@@ -219,4 +251,12 @@ export function createController({ arrangement, runs, selection, sequence, sched
       return createScrub(run(), scheduler, () => move(rangeNow(), before));
     },
   };
+}
+
+/** Two exchanges with the same signature look the same. */
+function signatureOf(exchange: Exchange | undefined): string {
+  if (exchange === undefined) return '';
+  const { events, path, parts, phases, isUnfolding, results } = exchange;
+  const fates = events.map((event) => [event.id, 'loss' in event && event.loss?.at, 'arrivesAt' in event && event.arrivesAt]);
+  return JSON.stringify([fates, [...path], parts, phases, isUnfolding, results.size]);
 }

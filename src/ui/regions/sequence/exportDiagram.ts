@@ -1,4 +1,4 @@
-/** Exports the visible range as SVG or PNG. */
+/** Exports the diagram as SVG or PNG. */
 
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';

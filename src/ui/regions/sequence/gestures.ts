@@ -8,6 +8,8 @@ import type { DiagramBox, DiagramPoint } from './layout/primitives.ts';
 export interface GestureTarget<Item> {
   /** The area of the lanes in the latest paint. */
   plot(): DiagramBox | undefined;
+  /** A fixed diagram has no axis to scrub on, and leaves the wheel to the page. */
+  isFixed?(): boolean;
   timeAt(x: number): number;
   itemAt(point: DiagramPoint, reach: number): Item | undefined;
   /** When the selected item happened or began. */
@@ -55,12 +57,13 @@ export function attachGestures<Item>(
     const { left, top } = element.getBoundingClientRect();
     return { x: clientX - left, y: clientY - top };
   };
+  const isOnAxis = ({ y }: DiagramPoint) => y < plot().y && !controller.isFixed?.();
 
   function onDown(press: PointerEvent): void {
     const start = pointOf(press);
     const reach = press.pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH;
     // A press on the axis scrubs, until it becomes a pinch.
-    let scrub = start.y < plot().y ? controller.createScrub() : undefined;
+    let scrub = isOnAxis(start) ? controller.createScrub() : undefined;
     function cancelScrub(): void {
       scrub?.cancel();
       scrub = undefined;
@@ -95,12 +98,13 @@ export function attachGestures<Item>(
   function onHover(event: PointerEvent): void {
     if (event.buttons !== 0) return;
     const point = pointOf(event);
-    const hovered = point.y < plot().y ? undefined : controller.itemAt(point, MOUSE_REACH);
-    element.dataset.over = point.y < plot().y ? 'axis' : hovered === undefined ? 'plot' : 'item';
+    const hovered = isOnAxis(point) ? undefined : controller.itemAt(point, MOUSE_REACH);
+    element.dataset.over = isOnAxis(point) ? 'axis' : hovered === undefined ? 'plot' : 'item';
     listeners.onHover(hovered);
   }
 
   function onWheel(event: WheelEvent): void {
+    if (controller.isFixed?.()) return;
     event.preventDefault();
     const { deltaX, deltaY, deltaMode, shiftKey, ctrlKey } = event;
     const unit = WHEEL_UNITS[deltaMode] ?? 1;

@@ -3,6 +3,7 @@ import { replaceControlChars, truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { type FlightKind, type SequenceEvent, WORKLOAD_CLIENT } from '../../../view/index.ts';
 import type { DiagramLabels } from './layout/primitives.ts';
+import { plainLabels } from './plain/plainLabels.ts';
 
 /** The paper's names, and etcd's where the paper has none. They are not translated. */
 const MESSAGE_NAMES: Partial<Record<FlightKind, string>> = {
@@ -28,6 +29,7 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
     playhead: texts.playhead,
     causalPast: texts.causalPast,
     causalFuture: texts.causalFuture,
+    plain: plainLabels(messages, nameOf, (event) => eventLabels(messages, event, nameOf)),
   };
 }
 

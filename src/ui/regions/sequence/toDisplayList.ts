@@ -5,6 +5,7 @@ import { type DisplayList, parseColour } from '../../components/image/displayLis
 import { layoutDiagram } from './layout/layoutDiagram.ts';
 import type { DiagramInput } from './layout/primitives.ts';
 import { type Fonts, paintDiagram } from './paint.ts';
+import { clientsOf } from './plain/geometry.ts';
 
 export const WIDTH = 1280;
 export const FONT_SIZE = 14;
@@ -15,7 +16,8 @@ const MAX_CLIENT_ROWS = 4;
 
 /** @param fonts at `FONT_SIZE`, like `shown.measure` @param notice a warning line above the diagram; '' for none */
 export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string, notice = ''): DisplayList {
-  const rows = shown.members + Math.min(MAX_CLIENT_ROWS, sequenceClients(shown.index).length);
+  const clients = shown.exchange === undefined ? sequenceClients(shown.index) : clientsOf(shown.exchange);
+  const rows = shown.members + Math.min(MAX_CLIENT_ROWS, clients.length);
   const height = (rows + 0.6) * ROW_HEIGHT;
   const diagram = layoutDiagram({ ...shown, playhead: undefined, width: WIDTH - 2 * MARGIN, height, fontSize: FONT_SIZE });
   const { context, parts } = createCanvasRecorder();

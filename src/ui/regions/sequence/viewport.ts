@@ -1,5 +1,5 @@
 /** Computes the diagram's time range: zooming, panning, and following the activity or the playhead. Times are virtual µs. */
-import type { TimeRange, TrafficSpan } from '../../../view/index.ts';
+import type { Exchange, TimeRange, TrafficSpan } from '../../../view/index.ts';
 
 const MIN_SPAN = 1;
 const HOUR = 3_600_000_000;
@@ -11,6 +11,10 @@ const SPAN_STEPS = [1, 1.2, 1.4, 1.7, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8.5, 10];
 
 export function spanOf({ from, to }: TimeRange): number {
   return to - from;
+}
+
+export function rangeOf({ parts }: Exchange): TimeRange {
+  return { from: parts[0]?.from ?? 0, to: parts.at(-1)?.to ?? 0 };
 }
 
 /** A range that starts within the run. */

@@ -9,7 +9,7 @@ import {
   isComplete,
   matchesAsText,
 } from '../../../../src/ui/regions/events/eventSearch.ts';
-import { mermaidText, sequenceEventAt, sequenceOf } from '../../../../src/view/index.ts';
+import { mermaidText, sequenceEventAt, sequenceIds, sequenceOf } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -45,7 +45,7 @@ describe('the event list', { tags: 'long' }, () => {
     const text =
       format === 'text'
         ? matchesAsText(searchOf(healedRun(), { until }))
-        : mermaidText(index, { from: 0, to: healedRun().live() }, { hidden: [] }, mermaidLabels(ENGLISH), until);
+        : mermaidText(index, sequenceIds(index, { from: 0, to: until }, { hidden: [] }), mermaidLabels(ENGLISH), until);
     expect(text).toContain('n1 becomes the leader');
     expect(text).not.toMatch(/lost|n4 becomes the leader/);
   });

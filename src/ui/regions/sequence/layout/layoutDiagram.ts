@@ -1,33 +1,38 @@
-/** Lays out the sequence diagram of a time range as drawing primitives, and finds the event at a point. It needs no DOM. */
+/** Lays out the sequence diagram as drawing primitives, and finds the event at a point. It needs no DOM. */
 
 import { detailOf } from '../../../../view/index.ts';
 import { distanceToSegment } from '../../stage/geometry/primitives.ts';
+import { layoutExchange } from '../plain/layoutExchange.ts';
 import { layoutAxis } from './axis.ts';
 import { layoutLanes, layoutTicks } from './lanes.ts';
 import { layoutFaults, layoutMarks } from './marks.ts';
 import { isTransfer, layoutMessages } from './messages.ts';
 import type { Diagram, DiagramInput, DiagramPoint } from './primitives.ts';
-import { createLayoutContext, placeLabels } from './sheet.ts';
+import { detailedGeometry } from './rows.ts';
+import { createLayoutContext, diagramOf, placeLabels } from './sheet.ts';
 
 /** Events are drawn one by one while each has this much of the width, px. A narrow diagram still has room for an election. */
 const PX_PER_EVENT = 3;
 const MIN_EVENTS = 240;
 
 export function layoutDiagram(input: DiagramInput): Diagram {
-  const context = createLayoutContext(input);
-  const { plot, layers, frame, targets } = context;
+  return input.exchange === undefined ? layoutDetails(input) : layoutExchange(input, input.exchange);
+}
+
+function layoutDetails(input: DiagramInput): Diagram {
+  const context = createLayoutContext(input, detailedGeometry(input));
+  const { plot } = context;
   const untilLive = { ...input.range, to: Math.min(input.range.to, input.live) };
   const { events, folded } = detailOf(input.index, untilLive, input.filter, Math.max(MIN_EVENTS, plot.width / PX_PER_EVENT));
   const laneEvents = events.filter((event) => !isTransfer(event));
   layoutLanes(context);
   layoutTicks(context, folded);
-  layoutFaults(context, laneEvents);
+  if (!input.filter.hidden.includes('fault')) layoutFaults(context, laneEvents);
   layoutMarks(context, laneEvents);
   layoutMessages(context, events.filter(isTransfer));
   placeLabels(context);
   layoutAxis(context);
-  const clipped = [...layers.lanes, ...layers.bands, ...layers.arrows, ...layers.marks, ...layers.labels];
-  return { plot, clipped, frame, targets, isFolded: folded.length > 0 };
+  return diagramOf(context, folded.length > 0);
 }
 
 /** A mark or glyph wins over a line that is up to this much nearer, px. */
@@ -44,4 +49,10 @@ export function eventAtPoint({ targets }: Diagram, point: DiagramPoint, reach: n
     nearest = target.id;
   }
   return nearest;
+}
+
+/** The id of the drawn event after (1) or before (-1) another. Without another, it is the first or the last. */
+export function adjacentTarget({ targets }: Diagram, id: number | undefined, direction: 1 | -1): number | undefined {
+  const ids = targets.map((target) => target.id).sort((a, b) => direction * (a - b));
+  return ids.find((each) => id === undefined || direction * (each - id) > 0);
 }

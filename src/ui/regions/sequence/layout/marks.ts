@@ -15,9 +15,9 @@ import {
   sidesOf,
 } from './sheet.ts';
 
-type LaneEvent = Exclude<SequenceEvent, ArrowEvent>;
+export type LaneEvent = Exclude<SequenceEvent, ArrowEvent>;
 
-const SHAPES: Readonly<Record<Exclude<LaneEvent['type'], 'fault'>, MarkShape>> = {
+export const SHAPES: Readonly<Record<Exclude<LaneEvent['type'], 'fault'>, MarkShape>> = {
   append: 'append',
   fsync: 'fsync',
   commit: 'commit',
@@ -150,7 +150,7 @@ function requestLabel(
   });
 }
 
-function createSegmentLookup({ segments, range }: LayoutContext): (lane: Lane, time: number) => LaneSegment | undefined {
+export function createSegmentLookup({ segments, range }: LayoutContext): (lane: Lane, time: number) => LaneSegment | undefined {
   const visible = segments.filter(({ from, to }) => from <= range.to && to >= range.from);
   return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time);
 }
@@ -158,7 +158,6 @@ function createSegmentLookup({ segments, range }: LayoutContext): (lane: Lane, t
 /** A lasting fault is a band over the lanes that it affects. Its start, and every other fault or repair, is a vertical line. */
 export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[]): void {
   const { index, range, plot, pitch, palette, layers, fontSize, scale } = context;
-  if (context.filter.hidden.includes('fault')) return;
   const anchorsAt = (x: number, ys: readonly number[]) =>
     ys.flatMap((y): LabelAnchor[] => [
       { x: x + 5, y, side: 'right' },

@@ -10,7 +10,7 @@ export function isTransfer(event: SequenceEvent): event is ArrowEvent {
   return event.type === 'message' || event.type === 'request' || event.type === 'response';
 }
 
-interface Arrow {
+export interface Arrow {
   readonly event: ArrowEvent;
   readonly emphasis: Emphasis;
   readonly colour: string;
@@ -27,13 +27,23 @@ interface Arrow {
 const MIN_RUN_FOR_GLYPH = 7;
 const RESPONSES: readonly GlyphKind[] = ['ack', 'heartbeatAck', 'preVoteGranted', 'voteGranted', 'readIndexAnswer', 'commit'];
 
+export interface LineStyle {
+  readonly width: number;
+  readonly head: number;
+  readonly alpha: number;
+}
+
+const USUAL_LINE: LineStyle = { width: 1.4, head: 7, alpha: 1 };
+const MINOR_LINE: LineStyle = { width: 0.9, head: 7, alpha: 0.7 };
+const SELECTED_LINE: LineStyle = { width: 2.5, head: 10, alpha: 1 };
+
 export function layoutMessages(sheet: LayoutContext, events: readonly ArrowEvent[]): void {
   const drawn = new Set<string>();
   const arrows = events.flatMap((event) => {
     const arrow = arrowOf(sheet, event);
     if (arrow === undefined) return [];
     const key = `${Math.round(arrow.from.x)} ${arrow.from.y} ${Math.round(arrow.to.x)} ${arrow.to.y} ${arrow.emphasis}`;
-    if (!drawn.has(key)) addLine(sheet, arrow);
+    if (!drawn.has(key)) addLine(sheet, arrow, RESPONSES.includes(glyphOf(event)) ? MINOR_LINE : USUAL_LINE);
     drawn.add(key);
     return arrow;
   });
@@ -44,7 +54,7 @@ export function layoutMessages(sheet: LayoutContext, events: readonly ArrowEvent
   for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, deliveredGroups);
 }
 
-function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
+export function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
   const { index, plot, pitch, palette, live } = sheet;
   const fromY = sheet.yOf(index.columns.from[event.id] ?? 0);
   const toY = sheet.yOf(index.columns.to[event.id] ?? 0);
@@ -77,13 +87,14 @@ function arrowOf(sheet: LayoutContext, event: ArrowEvent): Arrow | undefined {
   };
 }
 
-function addLine(
+export function addLine(
   { layers, occupancy, targets, palette, scale, live }: LayoutContext,
   { event, emphasis, colour, from, to, ending, run }: Arrow,
+  unselected: LineStyle,
 ): void {
   const isSelected = emphasis === 'selected';
   const isLost = event.type !== 'response' && event.loss !== undefined && event.loss.at <= live;
-  const isMinor = !isSelected && RESPONSES.includes(glyphOf(event));
+  const { width, head, alpha } = isSelected ? SELECTED_LINE : unselected;
   // The head stops short of the lane's middle, where a mark or a leader's thick line would hide it.
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const fraction = ending === 'arrived' && length > 12 * scale ? 1 - (5 * scale) / length : 1;
@@ -92,11 +103,10 @@ function addLine(
     from,
     to: { x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) },
     colour: isSelected ? palette.foreground : colour,
-    width: (isSelected ? 2.5 : isMinor ? 0.9 : 1.4) * scale,
+    width: width * scale,
     dash: isLost ? [4 * scale, 3 * scale] : undefined,
-    head:
-      ending === 'arrived' && (run >= MIN_RUN_FOR_GLYPH || event.type !== 'message') ? (isSelected ? 10 : 7) * scale : undefined,
-    alpha: emphasis === 'faded' ? FADED : isMinor ? 0.7 : 1,
+    head: ending === 'arrived' && (run >= MIN_RUN_FOR_GLYPH || event.type !== 'message') ? head * scale : undefined,
+    alpha: emphasis === 'faded' ? FADED : alpha,
   });
   if (emphasis !== 'faded') occupancy.addLine(from, to);
   targets.push({ id: event.id, from, to });
@@ -161,7 +171,7 @@ function groupOf({ message, from, to, at, term, index, count, effect }: Extract<
 }
 
 /** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */
-function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): DiagramPoint[] {
+export function glyphSpots({ rows, pitch }: LayoutContext, { from, to }: Arrow): DiagramPoint[] {
   const at = (fraction: number) => ({ x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) });
   const fractionsAt = (offset: number) =>
     rows

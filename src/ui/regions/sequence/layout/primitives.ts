@@ -2,6 +2,7 @@
 import type {
   ActionDescription,
   CausalCone,
+  Exchange,
   FlightKind,
   Lane,
   LaneSegment,
@@ -11,6 +12,7 @@ import type {
   TimeRange,
 } from '../../../../view/index.ts';
 import type { Rect as DiagramBox, Point as DiagramPoint } from '../../stage/geometry/primitives.ts';
+import type { PlainLabels } from '../plain/plainLabels.ts';
 
 export type { DiagramBox, DiagramPoint };
 
@@ -39,6 +41,7 @@ export interface DiagramLabels {
   readonly playhead: string;
   readonly causalPast: string;
   readonly causalFuture: string;
+  readonly plain: PlainLabels;
 }
 
 export interface DiagramHighlight {
@@ -56,6 +59,8 @@ export interface DiagramInput {
   readonly index: SequenceIndex;
   readonly segments: readonly LaneSegment[];
   readonly members: number;
+  /** What the plain diagram shows. With Details it is undefined, and the range and the filter choose the events. */
+  readonly exchange?: Exchange | undefined;
   readonly range: TimeRange;
   readonly filter: SequenceFilter;
   /** Nothing is known after this time. */

@@ -1,7 +1,7 @@
 /** The state of one layout pass: the lanes' positions, the time scale, and the primitives and labels collected so far. */
-import { type Lane, type SequenceEvent, sampleEvents, sequenceClients } from '../../../../view/index.ts';
+import type { Lane, SequenceEvent } from '../../../../view/index.ts';
 import { createOccupancy, type Occupancy } from './occupancy.ts';
-import type { DiagramBox, DiagramInput, DiagramPoint, FontStyle, HitTarget, Primitive } from './primitives.ts';
+import type { Diagram, DiagramBox, DiagramInput, DiagramPoint, FontStyle, HitTarget, Primitive } from './primitives.ts';
 
 /** A row of the diagram. It has several lanes only if there is no room for a row per client. */
 export interface LaneRow {
@@ -55,60 +55,33 @@ export interface LayoutContext extends DiagramInput {
   yOf(lane: Lane): number | undefined;
 }
 
-const MAX_CLIENT_ROWS = 8;
-/** This many clients keep their rows while they are idle. */
-const MAX_IDLE_ROWS = 3;
-const NARROW = 600;
+/** Where the lanes stand, and how time maps to x. */
+export type DiagramGeometry = Pick<LayoutContext, 'plot' | 'rows' | 'pitch' | 'xOf'>;
+
+/** A diagram below this width has shorter names, px. */
+export const NARROW = 600;
 /** The opacity of what is outside the selected event's causal cone. */
 export const FADED = 0.2;
 
-export function createLayoutContext(input: DiagramInput): LayoutContext {
-  const { width, height, fontSize, labels, range, measure } = input;
-  const isNarrow = width < NARROW;
-  const top = fontSize + 8;
-  const groups = laneGroups(input, Math.floor((height - top) / (1.7 * fontSize)) - input.members);
-  // The extra third of a row leaves room for labels above the first row and below the last.
-  const pitch = Math.min(10 * fontSize, (height - top) / (groups.length + 0.3));
-  const rows = groups.map((lanes, i) => {
-    const names = lanes.length > 1 ? [labels.moreClients(lanes.length)] : labels.lane(lanes[0] ?? 0);
-    return { lanes, name: names.at(isNarrow ? -1 : 0) ?? '', y: Math.round(top + (i + 0.7) * pitch) };
-  });
-  const termWidth = measure(isNarrow ? '00' : labels.term(10), 'plain') + 6;
-  const left = 14 + Math.max(...rows.map(({ lanes, name }) => measure(name, 'bold') + ((lanes[0] ?? 0) > 0 ? termWidth : 0)));
-  const plot = {
-    x: Math.round(left),
-    y: top,
-    width: Math.max(1, width - Math.round(left) - 4),
-    height: pitch * (groups.length + 0.3),
-  };
-  const ys = new Map(rows.flatMap(({ lanes, y }) => lanes.map((lane) => [lane, y] as const)));
+export function createLayoutContext(input: DiagramInput, geometry: DiagramGeometry): LayoutContext {
+  const ys = new Map(geometry.rows.flatMap(({ lanes, y }) => lanes.map((lane) => [lane, y] as const)));
   return {
     ...input,
-    plot,
-    rows,
-    pitch,
-    scale: fontSize / 12,
-    isNarrow,
-    occupancy: createOccupancy(plot),
+    ...geometry,
+    scale: input.fontSize / 12,
+    isNarrow: input.width < NARROW,
+    occupancy: createOccupancy(geometry.plot),
     layers: { lanes: [], bands: [], arrows: [], marks: [], labels: [] },
     frame: [],
     labelRequests: [],
     targets: [],
-    xOf: (time) => plot.x + ((time - range.from) / (range.to - range.from)) * plot.width,
     yOf: (lane) => ys.get(lane),
   };
 }
 
-/** The clients above the members. Of many clients, those that are active in the range have rows, and the rest share one. */
-function laneGroups({ index, range, members, filter }: DiagramInput, availableRows: number): readonly (readonly Lane[])[] {
-  const memberRows = Array.from({ length: members }, (_, i) => [i + 1]);
-  const clients = filter.hidden.includes('client') ? [] : sequenceClients(index).map((client) => -client);
-  const capacity = Math.max(1, Math.min(MAX_CLIENT_ROWS, availableRows));
-  if (clients.length <= Math.min(capacity, MAX_IDLE_ROWS)) return [...clients.map((lane) => [lane]), ...memberRows];
-  const isActive = (lane: Lane) => sampleEvents(index, range, 1, { kinds: ['client'], lanes: [lane], isLost: false })[0] !== -1;
-  const own = clients.filter(isActive).slice(0, clients.length <= capacity ? capacity : capacity - 1);
-  const rest = clients.filter((lane) => !own.includes(lane));
-  return [...own.map((lane) => [lane]), ...(rest.length > 0 ? [rest] : []), ...memberRows];
+export function diagramOf({ plot, layers, frame, targets }: LayoutContext, isFolded: boolean): Diagram {
+  const clipped = [...layers.lanes, ...layers.bands, ...layers.arrows, ...layers.marks, ...layers.labels];
+  return { plot, clipped, frame, targets, isFolded };
 }
 
 export type Emphasis = 'selected' | 'normal' | 'faded';

@@ -1,0 +1,76 @@
+/** Fits an exchange into the width. Time is to scale within its parts, and each pause between them takes a fixed width. */
+import { type Exchange, type Lane, type TimeRange, WORKLOAD_CLIENT } from '../../../../view/index.ts';
+import type { DiagramInput } from '../layout/primitives.ts';
+import { clientCapacity, shareLastRow, stackRows } from '../layout/rows.ts';
+import { type DiagramGeometry, NARROW } from '../layout/sheet.ts';
+import { spanOf } from '../viewport.ts';
+
+export interface PlainGeometry extends DiagramGeometry {
+  /** The middle of each pause, and its duration. */
+  readonly pauses: readonly { readonly x: number; readonly duration: number }[];
+}
+
+/** A forwarded write takes about this many steps, and an election this many. */
+const USUAL_STEPS = { request: 4.8, other: 6 };
+
+/** While an exchange unfolds, its last part has room for the rest, so that the diagram stands still. */
+function shownParts({ parts, isUnfolding, openRequest }: Exchange, { index }: DiagramInput): readonly TimeRange[] {
+  const last = parts.at(-1);
+  if (last === undefined || !isUnfolding) return parts;
+  const steps = openRequest === undefined ? USUAL_STEPS.other : USUAL_STEPS.request;
+  return parts.with(-1, { from: last.from, to: Math.max(last.to, last.from + steps * index.recording.timing.slowestStep) });
+}
+
+export function clientsOf({ events }: Exchange): readonly Lane[] {
+  const clients = new Set(events.flatMap((event) => ('client' in event ? event.client : [])));
+  return [...clients].sort((a, b) => a - b).map((client) => -client);
+}
+
+/** A workload's messages are drawn, but their marks and labels would bury those of the exchange. */
+export function isBusy(exchange: Exchange): boolean {
+  return clientsOf(exchange).includes(-WORKLOAD_CLIENT);
+}
+
+export function plainGeometry(input: DiagramInput, exchange: Exchange): PlainGeometry {
+  const { width, fontSize, measure } = input;
+  // The phases have a line above the lanes, and the key has one below.
+  const lineHeight = fontSize + 8;
+  const available = input.height - 2 * lineHeight;
+  const clients = clientsOf(exchange);
+  const clientRows = shareLastRow(clients, clients, clientCapacity(input, available));
+  const { rows, pitch, height } = stackRows(input, clientRows, { top: lineHeight, height: available, margin: 0.15 });
+  const left = Math.round(16 + Math.max(...rows.map(({ name }) => measure(name, 'bold'))));
+  const plot = { x: left, y: lineHeight, width: Math.max(1, width - left - 8), height };
+
+  const parts = shownParts(exchange, input);
+  const unit = width < NARROW ? 0.6 * fontSize : fontSize;
+  // An exchange that begins with a fault or a repair has room to show what held before.
+  const lead = exchange.events[0]?.type === 'fault' && !exchange.events[0].isHarmful ? 6 * unit : unit;
+  const start = plot.x + lead;
+  const pauseWidth = Math.min(5 * unit, plot.width / (3 * parts.length));
+  const scaledWidth = plot.width - lead - 3 * unit - (parts.length - 1) * pauseWidth;
+  const pxPerTime = scaledWidth / Math.max(1, spanOfAll(parts));
+  const knots = parts.flatMap(({ from, to }, i) => {
+    const x = start + i * pauseWidth + spanOfAll(parts.slice(0, i)) * pxPerTime;
+    return [
+      { time: from, x },
+      { time: to, x: x + (to - from) * pxPerTime },
+    ];
+  });
+
+  function xOf(time: number): number {
+    const after = knots.findIndex((knot) => knot.time >= time);
+    const next = knots[after];
+    const previous = knots[after - 1];
+    if (next === undefined) return plot.x + plot.width;
+    if (previous === undefined) return time === next.time ? next.x : plot.x;
+    return previous.x + ((time - previous.time) / (next.time - previous.time)) * (next.x - previous.x);
+  }
+
+  const pauses = parts.slice(1).map(({ from }, i) => ({ x: xOf(from) - pauseWidth / 2, duration: from - (parts[i]?.to ?? 0) }));
+  return { plot, rows, pitch, xOf, pauses };
+}
+
+function spanOfAll(ranges: readonly TimeRange[]): number {
+  return ranges.reduce((sum, range) => sum + spanOf(range), 0);
+}

@@ -1,0 +1,113 @@
+/** The translated labels of the plain diagram. Each list goes from the longest text to the shortest. */
+import { replaceControlChars, truncate } from '../../../../base/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
+import type { Exchange, ExchangePhase, LaneSegment, MessageEvent, Repair, SequenceEvent } from '../../../../view/index.ts';
+
+export interface PlainLabels {
+  phase(phase: ExchangePhase['phase']): readonly string[];
+  repair(repair: Repair): readonly string[];
+  role(segment: LaneSegment): readonly string[];
+  event(event: SequenceEvent, exchange: Exchange): readonly string[];
+  later(duration: string): string;
+  readonly noResponse: string;
+  readonly key: Messages['sequence']['plain']['key'];
+}
+
+type EventLabels = (event: SequenceEvent) => readonly string[];
+
+/** @param detailed the labels with Details, which are used where the plain diagram has none of its own */
+export function plainLabels(messages: Messages, nameOf: (member: number) => string, detailed: EventLabels): PlainLabels {
+  const { plain: texts, roles } = messages.sequence;
+  const shortPhases: Partial<Record<ExchangePhase['phase'], string>> = texts.shortPhases;
+  return {
+    phase(phase) {
+      const name = phase === 'splitVote' ? texts.splitVote : messages.phases.names[phase];
+      return [name, shortPhases[phase] ?? name];
+    },
+    repair: ({ type, members }) => [texts.repairs[type](members.map(nameOf)), texts.shortRepairs[type]],
+    role({ role, term }) {
+      if (role === 'stopped') return [texts.down];
+      return role === 'preCandidate' ? [roles[role]] : [texts.withTerm(roles[role], term), roles[role]];
+    },
+    event: (event, exchange) =>
+      (event.type === 'message' ? messageLabels(messages, event, exchange) : otherLabels(messages, event, exchange, nameOf)) ??
+      detailed(event),
+    later: texts.later,
+    noResponse: texts.noResponse,
+    key: texts.key,
+  };
+}
+
+function messageLabels(messages: Messages, event: MessageEvent, { events }: Exchange): readonly string[] | undefined {
+  const { flightLabels } = messages;
+  const texts = messages.sequence.plain;
+  const { from, to, index, term, at, arrivesAt } = event;
+  if (event.effect !== undefined && event.loss === undefined) return undefined;
+  switch (event.message) {
+    case 'forward':
+      return [flightLabels.forward];
+    case 'ack':
+      return [index === 0 ? texts.laterTerm(term) : flightLabels.has(index)];
+    case 'reject':
+      return [texts.mismatch(index), flightLabels.rejected];
+    case 'commit': {
+      const commit = events.find((each) => each.type === 'commit' && each.member === to && each.at >= arrivesAt);
+      return commit?.type === 'commit' ? [flightLabels.commit(commit.index)] : undefined;
+    }
+    case 'heartbeat':
+      return event.carriesRead ? undefined : [texts.withTerm(flightLabels.heartbeat, term), flightLabels.heartbeat];
+    case 'heartbeatAck':
+      return [flightLabels.heartbeatAck, flightLabels.reply];
+    case 'preVoteRefused':
+    case 'voteRefused': {
+      const refused = events.findLast(
+        (each) => each.type === 'refusal' && each.member === from && each.candidate === to && each.at <= at,
+      );
+      if (refused?.type !== 'refusal') return undefined;
+      return [texts.because(flightLabels.rejected, texts.refusals[refused.refusal.type]), flightLabels.rejected];
+    }
+    default:
+      return undefined;
+  }
+}
+
+function otherLabels(
+  messages: Messages,
+  event: Exclude<SequenceEvent, MessageEvent>,
+  { counts, deletedWrites, results, path }: Exchange,
+  nameOf: (member: number) => string,
+): readonly string[] | undefined {
+  const texts = messages.sequence.plain;
+  const count = counts.get(event.id);
+  switch (event.type) {
+    case 'response': {
+      const result = results.get(event.id);
+      if (result?.type !== 'get') return undefined;
+      const { pair } = result;
+      return pair === undefined ? [texts.keys(result.count)] : [`${pair.key} = ${pair.value}`, truncate(pair.value, 8)];
+    }
+    case 'append':
+      return [messages.events.label.entries(event.index, event.index + event.count - 1)];
+    case 'commit':
+      return count === undefined ? [] : [texts.committedBy(count.have, count.voters), texts.committed];
+    case 'truncate': {
+      const [first, ...others] = (deletedWrites.get(event.id) ?? []).map((text) => truncate(replaceControlChars(text), 24));
+      const writes = first === undefined || others.length === 0 ? first : texts.andMore(first, others.length);
+      return [...(writes === undefined ? [] : [texts.deletes(writes)]), texts.deletesFrom(event.index)];
+    }
+    case 'refusal': {
+      const ignores = messages.sequence.marks.ignores(nameOf(event.candidate));
+      return [texts.because(ignores, texts.refusals[event.refusal.type]), ignores];
+    }
+    case 'role':
+      if (count !== undefined) return [texts.votes(count.have, count.voters)];
+      if (event.role !== 'follower') return [];
+      if (event.previous?.role === 'leader') return [texts.withTerm(texts.stepsDown, event.term), texts.stepsDown];
+      if (event.leader === 0 || !path.has(event.id)) return [];
+      return [texts.withTerm(texts.follows(nameOf(event.leader)), event.term), texts.follows(nameOf(event.leader))];
+    case 'fsync':
+      return [];
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,132 @@
+/** Chooses what an exchange is about: the latest request, election or repair at a time. */
+import type { Frame } from '../../frame/frame.ts';
+import { type RequestOperation, requestOperationOf } from '../../frame/operations.ts';
+import type { SequenceEvent } from '../events.ts';
+import { findEventAt } from '../findEvents.ts';
+import { positionOfId } from '../levelOfDetail.ts';
+import { firstIdAfter, sequenceEventAt } from '../readEvents.ts';
+import { kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+
+/** What is known of a run: its events up to `live`, and the frame at the playhead. */
+export interface ExchangeSource {
+  readonly index: SequenceIndex;
+  readonly frame: Frame;
+  readonly live: number;
+}
+
+export interface Topic {
+  /** The events that must be shown, in time order. */
+  readonly events: readonly SequenceEvent[];
+  /** What came just before an election: the candidacies of a split vote, or the old leader's stepping down. */
+  readonly prelude: readonly SequenceEvent[];
+  readonly request?: RequestOperation | undefined;
+}
+
+/** Subjects belong to one election or repair while they are at most this many steps apart, such as a message or an fsync. */
+const MAX_STEPS_APART = 4;
+const MAX_SUBJECTS_EACH_WAY = 24;
+/** A call that was sent again and again is shown by its last events. */
+const MAX_CALL_EVENTS = 4;
+
+export function isRole(event: SequenceEvent, role: string): event is Extract<SequenceEvent, { readonly type: 'role' }> {
+  return event.type === 'role' && event.role === role;
+}
+
+/**
+ * A member without a majority campaigns again and again. A campaign that is not won therefore does not replace what has happened
+ * since the latest fault.
+ */
+export function topicAt(source: ExchangeSource, time: number): Topic | undefined {
+  const { index } = source;
+  const endId = firstIdAfter(index, time);
+  const subject = lastBefore(index.subjects.ids, endId);
+  const campaign = lastBefore(index.subjects.campaigns, endId);
+  if (campaign > subject) {
+    const election = topicAround(source, campaign);
+    const isFirstSinceFault = subject < 0 || subject < lastBefore(kindIndexOf(index, 'fault').ids, campaign);
+    if (isFirstSinceFault || election.events.some((event) => isRole(event, 'leader'))) return election;
+  }
+  if (subject < 0) return undefined;
+  const event = sequenceEventAt(index, subject);
+  return 'call' in event ? topicOfCall(source, event.call, subject) : topicAround(source, subject);
+}
+
+/** -1 if no id of the list is below `id`. */
+export function lastBefore(ids: readonly number[], id: number): number {
+  return ids[positionOfId(ids, id) - 1] ?? -1;
+}
+
+function topicOfCall(source: ExchangeSource, call: number, subject: number): Topic {
+  const { index, frame, live } = source;
+  const ids = (index.subjects.idsOfCall.get(call) ?? []).filter((id) => id < firstIdAfter(index, live));
+  const end = Math.max(MAX_CALL_EVENTS, ids.indexOf(subject) + 1);
+  const own = ids.slice(0, end).slice(-MAX_CALL_EVENTS);
+  const request = requestOperationOf([...frame.operations, ...frame.phaseTable.values()].reverse(), call);
+  const events = [...own.map((id) => sequenceEventAt(index, id)), ...(request === undefined ? [] : entryEventsOf(source, request))];
+  return { events: events.filter(({ at }) => at <= live).sort((a, b) => a.id - b.id), prelude: [], request };
+}
+
+/** The append of a write's entry, and then its commit or its deletion. */
+function entryEventsOf(source: ExchangeSource, request: RequestOperation): readonly SequenceEvent[] {
+  const { entry, starts } = request;
+  if (entry === undefined) return [];
+  const { index } = source;
+  const append = findEventAt(index, starts.replicating ?? -1, (each) => each.type === 'append' && each.member === entry.leader);
+  const commit = findEventAt(index, starts.committed ?? -1, (each) => each.type === 'commit' && each.index >= entry.index);
+  return [append, commit ?? deletionOf(source, request)].filter((event) => event !== undefined);
+}
+
+/** The truncation that removed a write's entry from the log of the leader that had appended it. */
+export function deletionOf({ index }: ExchangeSource, { entry, starts }: RequestOperation): SequenceEvent | undefined {
+  if (entry === undefined || starts.committed !== undefined) return undefined;
+  const { ids } = index.subjects;
+  for (const id of ids.slice(positionOfId(ids, firstIdAfter(index, starts.replicating ?? 0)))) {
+    if (index.columns.from[id] !== entry.leader) continue;
+    const event = sequenceEventAt(index, id);
+    if (event.type === 'truncate' && event.index <= entry.index) return event;
+  }
+  return undefined;
+}
+
+function topicAround(source: ExchangeSource, id: number): Topic {
+  const events = neighboursOf(source, id);
+  const [first] = events;
+  return { events, prelude: first !== undefined && isCampaign(first) ? preludeOf(source, first) : [] };
+}
+
+export function isAboutCall({ events }: Topic): boolean {
+  return events.some((event) => 'call' in event);
+}
+
+export function isCampaign(event: SequenceEvent): boolean {
+  return isRole(event, 'preCandidate') || isRole(event, 'candidate');
+}
+
+function preludeOf(source: ExchangeSource, campaign: SequenceEvent): readonly SequenceEvent[] {
+  const { campaigns, ids } = source.index.subjects;
+  const previous = lastBefore(campaigns, campaign.id);
+  if (previous < 0 || campaign.type !== 'role') return [];
+  const earlier = neighboursOf(source, previous).filter((event) => event.type === 'role');
+  if (earlier.some(({ leader }) => leader !== 0)) return [];
+  // Several candidates of one term, of which none won. Raft §5.2.
+  const candidacies = earlier.filter(({ role, term }) => role === 'candidate' && term === campaign.previous?.term);
+  if (candidacies.length > 1 && campaign.previous?.leader === 0) return candidacies;
+  return earlier.filter(({ id, role }) => role === 'follower' && id > lastBefore(ids, campaign.id));
+}
+
+/** The campaigns and the subjects without a call that follow each other closely, around one of them. */
+function neighboursOf({ index, frame, live }: ExchangeSource, id: number): readonly SequenceEvent[] {
+  const near = (ids: readonly number[]) => {
+    const position = positionOfId(ids, id);
+    return ids.slice(Math.max(0, position - MAX_SUBJECTS_EACH_WAY), position + MAX_SUBJECTS_EACH_WAY);
+  };
+  const events = [...near(index.subjects.ids), ...near(index.subjects.campaigns)]
+    .sort((a, b) => a - b)
+    .map((each) => sequenceEventAt(index, each))
+    .filter((event) => event.at <= live && !('call' in event));
+  const maxGap = MAX_STEPS_APART * frame.timing.slowestStep;
+  const startsGroup = (event: SequenceEvent, i: number) => i === 0 || event.at - (events[i - 1]?.at ?? 0) > maxGap;
+  const first = events.findLastIndex((event, i) => event.id <= id && startsGroup(event, i));
+  const end = events.findIndex((event, i) => event.id > id && startsGroup(event, i));
+  return events.slice(first, end < 0 ? undefined : end);
+}

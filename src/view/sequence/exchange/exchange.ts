@@ -1,0 +1,165 @@
+/**
+ * Builds an exchange, which is what the plain sequence diagram shows: the events of one request, election or repair, without the
+ * idle time between them and without the messages that changed nothing.
+ */
+import { PAUSE, type SequenceEvent, type TimeRange } from '../events.ts';
+import { kindCode } from '../kindCodes.ts';
+import { firstIdAfter, firstIdFrom, sequenceEventAt } from '../readEvents.ts';
+import { kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+import { causeOf, chainOf } from './causes.ts';
+import { type ExchangeSource, isAboutCall, isCampaign, isRole, lastBefore, type Topic, topicAt } from './chooseTopic.ts';
+import { type ExchangeFacts, factsOf } from './exchangeFacts.ts';
+
+export interface Exchange extends ExchangeFacts {
+  /** The stretches of time that are shown, in order. There is at least one. */
+  readonly parts: readonly TimeRange[];
+  /** In time order. */
+  readonly events: readonly SequenceEvent[];
+  /** The ids of the deciding path: the events through which the request was answered, the election won or the log repaired. */
+  readonly path: ReadonlySet<number>;
+  /** A message is still in flight, or has only just arrived. */
+  readonly isUnfolding: boolean;
+}
+
+/** These limits keep the work of a paint small, whatever the load. */
+const MAX_CHAIN_LENGTH = 24;
+const MAX_EVENTS_PER_PART = 600;
+/** An fsync and a reply with its jitter take about this many steps. */
+const STEPS_TO_ACKNOWLEDGE = 1.5;
+
+/**
+ * The latest exchange at `time`; undefined before the first. A selected event is always shown: in that exchange, in the one of its
+ * own time, or alone with its causes.
+ */
+export function exchangeAt(source: ExchangeSource, time: number, selected?: SequenceEvent): Exchange | undefined {
+  const at = (moment: number) => {
+    const topic = topicAt(source, moment);
+    return topic && buildExchange(source, topic, selected);
+  };
+  if (selected === undefined) return at(time);
+  for (const moment of [time, selected.at, endOf(source.index, selected.id)]) {
+    const exchange = at(Math.min(moment, source.live));
+    if (exchange?.events.some(({ id }) => id === selected.id)) return exchange;
+  }
+  return { ...buildExchange(source, { events: [selected], prelude: [] }, selected), repair: undefined };
+}
+
+function buildExchange(source: ExchangeSource, topic: Topic, selected: SequenceEvent | undefined): Exchange {
+  const { index, live } = source;
+  const win = topic.events.find((event) => isRole(event, 'leader'));
+  // The members that follow a winner decide nothing.
+  const outcomes = topic.events.filter((event) => win === undefined || !isRole(event, 'follower'));
+  const goals = [...topic.prelude, ...outcomes].filter((event) => !isCampaign(event));
+  const path = goals.flatMap((goal) => chainOf(index, goal, MAX_CHAIN_LENGTH));
+  const shownWhole = [...topic.prelude, ...outcomes.filter((event) => win === undefined || !isCampaign(event))];
+  const windows = mergeRanges([
+    ...[...topic.events, ...path].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
+    ...shownWhole.map((event) => ({ from: event.at, to: aftermathEndOf(source, topic, event) })),
+  ]);
+  const kept = new Set([...topic.events, ...path, ...(selected === undefined ? [] : [selected])].map(({ id }) => id));
+  const lists = [precedingFaults(source, topic, windows[0]?.from ?? 0), ...windows.map((range) => eventsIn(source, range, kept))];
+  const events = lists.flat();
+  const parts = mergeRanges(lists.flatMap((list) => (list.length === 0 ? [] : extentOf(index, list))));
+  return {
+    parts,
+    events,
+    path: new Set(path.map(({ id }) => id)),
+    isUnfolding: live < (parts.at(-1)?.to ?? 0) + source.frame.timing.slowestStep / 4,
+    ...factsOf(source, topic, events, parts),
+  };
+}
+
+/** A held message has no end, and counts only with its sending. */
+function endOf({ columns }: SequenceIndex, id: number): number {
+  const end = columns.end[id] ?? 0;
+  return Number.isFinite(end) ? end : (columns.at[id] ?? 0);
+}
+
+function extentOf(index: SequenceIndex, events: readonly SequenceEvent[]): TimeRange {
+  return { from: events[0]?.at ?? 0, to: Math.max(...events.map(({ id }) => endOf(index, id))) };
+}
+
+function mergeRanges(ranges: readonly TimeRange[]): TimeRange[] {
+  const merged: TimeRange[] = [];
+  for (const range of ranges.toSorted((a, b) => a.from - b.from)) {
+    const last = merged.at(-1);
+    if (last === undefined || range.from > last.to + PAUSE) merged.push(range);
+    else merged.splice(-1, 1, { from: last.from, to: Math.max(last.to, range.to) });
+  }
+  return merged;
+}
+
+/** An election ends when its winner's first messages have arrived, and a repair when it has been acknowledged. */
+function aftermathEndOf({ index, frame }: ExchangeSource, topic: Topic, event: SequenceEvent): number {
+  if (isRole(event, 'leader')) return lastArrivalOf(index, event);
+  const burstEnd = burstEndOf(index, event.id);
+  if (isCampaign(event) || isAboutCall(topic)) return burstEnd;
+  return Math.min(burstEnd, endOf(index, event.id) + STEPS_TO_ACKNOWLEDGE * frame.timing.slowestStep);
+}
+
+/** The end of the activity that follows an event. Another request or a fault begins something else. */
+function burstEndOf(index: SequenceIndex, id: number): number {
+  const { at, kind, from, to } = index.columns;
+  let end = endOf(index, id);
+  for (let next = id + 1; next < Math.min(index.count, id + MAX_EVENTS_PER_PART); next++) {
+    const time = at[next] ?? 0;
+    if (time > end + PAUSE) break;
+    const isRequest = (from[next] ?? 0) < 0 && to[next] !== 0;
+    if (time > (at[id] ?? 0) && (isRequest || kind[next] === kindCode('fault'))) return Math.min(end, time - 1);
+    if (kind[next] !== kindCode('heartbeat')) end = Math.max(end, endOf(index, next));
+  }
+  return end;
+}
+
+/** When the last of the messages that were sent with an event arrives. */
+function lastArrivalOf(index: SequenceIndex, { id, at }: SequenceEvent): number {
+  let end = at;
+  for (let next = id; next < firstIdAfter(index, at); next++) end = Math.max(end, endOf(index, next));
+  return end;
+}
+
+/** The user's latest fault or repair before an election or a repair, unless another subject lies between. */
+function precedingFaults({ index }: ExchangeSource, topic: Topic, start: number): readonly SequenceEvent[] {
+  const firstId = firstIdFrom(index, start);
+  const id = lastBefore(kindIndexOf(index, 'fault').ids, firstId);
+  if (id <= lastBefore(index.subjects.ids, firstId) || isAboutCall(topic) || topic.prelude.some(isCampaign)) return [];
+  return [sequenceEventAt(index, id)];
+}
+
+/** These messages are shown only if something followed from them. */
+const ROUTINE_MESSAGES: readonly string[] = ['heartbeat', 'heartbeatAck', 'commit', 'ack', 'other'];
+const MINOR_MARKS: readonly string[] = ['apply', 'compact'];
+
+/** The events that begin and end in the range, without those that changed nothing. */
+function eventsIn({ index, live }: ExchangeSource, range: TimeRange, kept: ReadonlySet<number>): readonly SequenceEvent[] {
+  const firstId = firstIdFrom(index, range.from);
+  const endId = firstIdAfter(index, Math.min(range.to, live));
+  const ids = Array.from({ length: Math.max(0, endId - firstId) }, (_, i) => firstId + i);
+  const all = ids
+    .filter((id) => kept.has(id) || (id < firstId + MAX_EVENTS_PER_PART && endOf(index, id) <= range.to))
+    .map((id) => sequenceEventAt(index, id, live));
+  const acknowledgements = firstAcknowledgements(all);
+  const causes = new Set<number>();
+  const shown: SequenceEvent[] = [];
+  for (const event of all.reverse()) {
+    const isRoutine = event.type === 'message' && ROUTINE_MESSAGES.includes(event.message) && !event.carriesRead;
+    const isNeeded = kept.has(event.id) || causes.has(event.id) || acknowledgements.has(event.id);
+    if (!isNeeded && (isRoutine || MINOR_MARKS.includes(event.type))) continue;
+    shown.push(event);
+    causes.add(causeOf(index, event)?.id ?? -1);
+  }
+  return shown.reverse();
+}
+
+/** The first acknowledgement after a member has stored entries tells the leader something new. */
+function firstAcknowledgements(events: readonly SequenceEvent[]): ReadonlySet<number> {
+  const ids = new Set<number>();
+  const unacknowledged = new Set<string>();
+  for (const event of events) {
+    if (event.type === 'append') unacknowledged.add(`${event.member} ${event.index + event.count - 1}`);
+    if (event.type === 'snapshot') unacknowledged.add(`${event.member} ${event.index}`);
+    if (event.type === 'message' && event.message === 'ack' && unacknowledged.delete(`${event.from} ${event.index}`))
+      ids.add(event.id);
+  }
+  return ids;
+}
