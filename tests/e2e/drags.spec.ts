@@ -148,6 +148,7 @@ test('a drag follows only its own pointer, and can be cancelled', async ({ page 
     const origin = await playhead();
     for (const view of ['history', 'sequence'] as const) {
       await openView(page, view);
+      if (view === 'sequence') await page.getByRole('checkbox', { name: 'Details' }).check();
       const box = await boxOf(viewContent(page, view).locator('canvas').first());
       const axis = { x: centreOf(box).x, y: box.y + 4 };
       await expect(async () => {

@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 import { advanceBy, openPage, SECOND } from './helpers.ts';
 import { openView } from './navigation.ts';
 
-test('opens on the latest write, inspects an event by keyboard, and exports the visible range', async ({ page }) => {
+test('opens on the latest write, inspects an event by keyboard, and exports what it shows', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND);
   await openView(page, 'sequence');
@@ -18,14 +18,27 @@ test('opens on the latest write, inspects an event by keyboard, and exports the 
   await surface.press('Enter');
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText('put color green');
 
-  await surface.hover();
-  await page.mouse.wheel(-20, 0);
-  await expect(region.getByRole('button', { name: 'Fixed range' })).toBeVisible();
+  async function exported(name: string): Promise<string> {
+    await page.locator('[data-menu="sequenceExport"] > button').click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('menuitem', { name }).click();
+    return readFile(await (await download).path(), 'utf8');
+  }
 
-  await region.getByRole('button', { name: 'Export' }).click();
-  const download = page.waitForEvent('download');
-  await page.getByRole('menuitem', { name: 'Save as SVG, black on white' }).click();
-  const svg = await readFile(await (await download).path(), 'utf8');
-  expect(svg).toContain('>put color green<');
-  expect(svg).not.toContain('put color red');
+  await test.step('it is plain, and so are its exports', async () => {
+    await expect(region.getByRole('listitem').last()).toContainText('returns OK');
+    const svg = await exported('Save as SVG, black on white');
+    expect(svg).toContain('>put color green<');
+    expect(svg).toContain('>Replicate<');
+    expect(svg).not.toContain('put color red');
+    expect(await exported('Save as Mermaid text')).not.toContain('apply');
+  });
+
+  await test.step('Details has every event, and can be panned', async () => {
+    await page.getByRole('checkbox', { name: 'Details' }).check();
+    await surface.hover();
+    await page.mouse.wheel(-20, 0);
+    await expect(region.getByRole('button', { name: 'Fixed range' })).toBeVisible();
+    expect(await exported('Save as Mermaid text')).toContain('apply');
+  });
 });

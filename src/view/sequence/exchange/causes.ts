@@ -9,6 +9,7 @@ import { FATE, type SequenceIndex } from '../sequenceIndex.ts';
 
 /** A search looks at this many earlier events, which are several seconds of an idle cluster. */
 const MAX_LOOKBACK = 600;
+const MAX_CHAIN_LENGTH = 24;
 
 type Test = (earlier: SequenceEvent) => boolean;
 
@@ -165,9 +166,9 @@ function causeOfRole(past: Past, event: Extract<SequenceEvent, { readonly type: 
 }
 
 /** The event and its causes, latest first. */
-export function chainOf(index: SequenceIndex, event: SequenceEvent, maxLength: number): SequenceEvent[] {
+export function chainOf(index: SequenceIndex, event: SequenceEvent): SequenceEvent[] {
   const chain = [event];
-  for (let cause = causeOf(index, event); cause !== undefined && chain.length < maxLength; cause = causeOf(index, cause))
+  for (let cause = causeOf(index, event); cause !== undefined && chain.length < MAX_CHAIN_LENGTH; cause = causeOf(index, cause))
     chain.push(cause);
   return chain;
 }

@@ -6,6 +6,7 @@ import { findEventAt } from '../findEvents.ts';
 import { positionOfId } from '../levelOfDetail.ts';
 import { firstIdAfter, sequenceEventAt } from '../readEvents.ts';
 import { kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+import { chainOf } from './causes.ts';
 
 /** What is known of a run: its events up to `live`, and the frame at the playhead. */
 export interface ExchangeSource {
@@ -48,7 +49,10 @@ export function topicAt(source: ExchangeSource, time: number): Topic | undefined
   }
   if (subject < 0) return undefined;
   const event = sequenceEventAt(index, subject);
-  return 'call' in event ? topicOfCall(source, event.call, subject) : topicAround(source, subject);
+  if ('call' in event) return topicOfCall(source, event.call, subject);
+  // A member that hears the winner late, as over a slow link, belongs to the election.
+  const win = event.type === 'role' ? chainOf(index, event).find((each) => isRole(each, 'leader')) : undefined;
+  return topicAround(source, win?.id ?? subject);
 }
 
 /** -1 if no id of the list is below `id`. */
@@ -103,15 +107,18 @@ export function isCampaign(event: SequenceEvent): boolean {
 }
 
 function preludeOf(source: ExchangeSource, campaign: SequenceEvent): readonly SequenceEvent[] {
-  const { campaigns, ids } = source.index.subjects;
+  const { index } = source;
+  const { campaigns, ids } = index.subjects;
   const previous = lastBefore(campaigns, campaign.id);
   if (previous < 0 || campaign.type !== 'role') return [];
-  const earlier = neighboursOf(source, previous).filter((event) => event.type === 'role');
-  if (earlier.some(({ leader }) => leader !== 0)) return [];
+  const round = neighboursOf(source, previous).filter((event) => event.type === 'role');
+  const candidacies = round.filter(({ role, term }) => role === 'candidate' && term === campaign.previous?.term);
   // Several candidates of one term, of which none won. Raft §5.2.
-  const candidacies = earlier.filter(({ role, term }) => role === 'candidate' && term === campaign.previous?.term);
-  if (candidacies.length > 1 && campaign.previous?.leader === 0) return candidacies;
-  return earlier.filter(({ id, role }) => role === 'follower' && id > lastBefore(ids, campaign.id));
+  const isSplit = candidacies.length > 1 && campaign.previous?.leader === 0 && round.every(({ leader }) => leader === 0);
+  if (isSplit) return candidacies;
+  const sinceSubject = campaigns.slice(positionOfId(campaigns, lastBefore(ids, campaign.id)), positionOfId(campaigns, campaign.id));
+  const latest = sinceSubject.slice(-MAX_SUBJECTS_EACH_WAY).map((id) => sequenceEventAt(index, id));
+  return latest.filter((event) => isRole(event, 'follower')).slice(-1);
 }
 
 /** The campaigns and the subjects without a call that follow each other closely, around one of them. */

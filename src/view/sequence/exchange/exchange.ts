@@ -5,7 +5,7 @@
 import { PAUSE, type SequenceEvent, type TimeRange } from '../events.ts';
 import { kindCode } from '../kindCodes.ts';
 import { firstIdAfter, firstIdFrom, sequenceEventAt } from '../readEvents.ts';
-import { kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+import { FATE, kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
 import { causeOf, chainOf } from './causes.ts';
 import { type ExchangeSource, isAboutCall, isCampaign, isRole, lastBefore, type Topic, topicAt } from './chooseTopic.ts';
 import { type ExchangeFacts, factsOf } from './exchangeFacts.ts';
@@ -21,11 +21,11 @@ export interface Exchange extends ExchangeFacts {
   readonly isUnfolding: boolean;
 }
 
-/** These limits keep the work of a paint small, whatever the load. */
-const MAX_CHAIN_LENGTH = 24;
+/** This limit keeps the work of a paint small, whatever the load. */
 const MAX_EVENTS_PER_PART = 600;
 /** An fsync and a reply with its jitter take about this many steps. */
 const STEPS_TO_ACKNOWLEDGE = 1.5;
+const MAX_SLOWDOWN = 3;
 
 /**
  * The latest exchange at `time`; undefined before the first. A selected event is always shown: in that exchange, in the one of its
@@ -50,16 +50,17 @@ function buildExchange(source: ExchangeSource, topic: Topic, selected: SequenceE
   // The members that follow a winner decide nothing.
   const outcomes = topic.events.filter((event) => win === undefined || !isRole(event, 'follower'));
   const goals = [...topic.prelude, ...outcomes].filter((event) => !isCampaign(event));
-  const path = goals.flatMap((goal) => chainOf(index, goal, MAX_CHAIN_LENGTH));
+  const path = goals.flatMap((goal) => chainOf(index, goal));
   const shownWhole = [...topic.prelude, ...outcomes.filter((event) => win === undefined || !isCampaign(event))];
   const windows = mergeRanges([
     ...[...topic.events, ...path].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
     ...shownWhole.map((event) => ({ from: event.at, to: aftermathEndOf(source, topic, event) })),
   ]);
   const kept = new Set([...topic.events, ...path, ...(selected === undefined ? [] : [selected])].map(({ id }) => id));
-  const lists = [precedingFaults(source, topic, windows[0]?.from ?? 0), ...windows.map((range) => eventsIn(source, range, kept))];
-  const events = lists.flat();
-  const parts = mergeRanges(lists.flatMap((list) => (list.length === 0 ? [] : extentOf(index, list))));
+  const faults = precedingFaults(source, topic, windows[0]?.from ?? 0).map(({ at }) => ({ from: at, to: at }));
+  const contents = [...faults, ...windows].map((range) => ({ range, shown: eventsIn(source, range, kept) }));
+  const events = contents.flatMap(({ shown }) => shown);
+  const parts = mergeRanges(contents.flatMap(({ range, shown }) => (shown.length === 0 ? [] : extentOf(index, shown, range))));
   return {
     parts,
     events,
@@ -75,8 +76,9 @@ function endOf({ columns }: SequenceIndex, id: number): number {
   return Number.isFinite(end) ? end : (columns.at[id] ?? 0);
 }
 
-function extentOf(index: SequenceIndex, events: readonly SequenceEvent[]): TimeRange {
-  return { from: events[0]?.at ?? 0, to: Math.max(...events.map(({ id }) => endOf(index, id))) };
+/** The part of a range that its events use. */
+function extentOf(index: SequenceIndex, events: readonly SequenceEvent[], { to }: TimeRange): TimeRange {
+  return { from: events[0]?.at ?? 0, to: Math.min(to, Math.max(...events.map(({ id }) => endOf(index, id)))) };
 }
 
 function mergeRanges(ranges: readonly TimeRange[]): TimeRange[] {
@@ -111,11 +113,16 @@ function burstEndOf(index: SequenceIndex, id: number): number {
   return end;
 }
 
-/** When the last of the messages that were sent with an event arrives. */
+/** When the messages that were sent with an event have arrived, apart from those that take far longer than the fastest. */
 function lastArrivalOf(index: SequenceIndex, { id, at }: SequenceEvent): number {
-  let end = at;
-  for (let next = id; next < firstIdAfter(index, at); next++) end = Math.max(end, endOf(index, next));
-  return end;
+  const { to, fate } = index.columns;
+  const sent = idsBetween(id, firstIdAfter(index, at)).filter((each) => to[each] !== 0 && fate[each] === FATE.delivered);
+  const delays = sent.map((each) => endOf(index, each) - at);
+  return at + Math.max(0, ...delays.filter((delay) => delay <= Math.min(...delays) * MAX_SLOWDOWN));
+}
+
+function idsBetween(first: number, end: number): number[] {
+  return Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i);
 }
 
 /** The user's latest fault or repair before an election or a repair, unless another subject lies between. */
@@ -130,15 +137,12 @@ function precedingFaults({ index }: ExchangeSource, topic: Topic, start: number)
 const ROUTINE_MESSAGES: readonly string[] = ['heartbeat', 'heartbeatAck', 'commit', 'ack', 'other'];
 const MINOR_MARKS: readonly string[] = ['apply', 'compact'];
 
-/** The events that begin and end in the range, without those that changed nothing. */
+/** The events that begin in the range, without those that change nothing in it. */
 function eventsIn({ index, live }: ExchangeSource, range: TimeRange, kept: ReadonlySet<number>): readonly SequenceEvent[] {
-  const firstId = firstIdFrom(index, range.from);
-  const endId = firstIdAfter(index, Math.min(range.to, live));
-  const ids = Array.from({ length: Math.max(0, endId - firstId) }, (_, i) => firstId + i);
-  const all = ids
-    .filter((id) => kept.has(id) || (id < firstId + MAX_EVENTS_PER_PART && endOf(index, id) <= range.to))
+  const all = idsBetween(firstIdFrom(index, range.from), firstIdAfter(index, Math.min(range.to, live)))
+    .filter((id, i) => kept.has(id) || i < MAX_EVENTS_PER_PART)
     .map((id) => sequenceEventAt(index, id, live));
-  const acknowledgements = firstAcknowledgements(all);
+  const acknowledgements = firstAcknowledgements(all.filter(({ id }) => endOf(index, id) <= range.to));
   const causes = new Set<number>();
   const shown: SequenceEvent[] = [];
   for (const event of all.reverse()) {

@@ -49,7 +49,7 @@ export function factsOf(
   return {
     repair: repairOf(topic),
     phases: phasesIn(source, topic, parts),
-    counts: new Map([...acknowledgementCount(topic, events), ...voteCounts(source, events)]),
+    counts: new Map([...acknowledgementCount(topic, events), ...voteCounts(source, topic, events)]),
     deletedWrites: deletedWritesIn(source, events),
     results: resultsIn(source, events),
     openRequest: last?.type === 'request' ? last : undefined,
@@ -124,18 +124,18 @@ function acknowledgementCount({ request, events: subjects }: Topic, events: read
 }
 
 /** A candidate's votes are counted when it wins, or when it has stopped campaigning. */
-function voteCounts({ frame }: ExchangeSource, events: readonly SequenceEvent[]): [number, VoterCount][] {
+function voteCounts({ frame }: ExchangeSource, { prelude }: Topic, events: readonly SequenceEvent[]): [number, VoterCount][] {
   return events.flatMap((candidacy): [number, VoterCount][] => {
     if (!isRole(candidacy, 'candidate')) return [];
     const { member, term } = candidacy;
     const next = events.find((event) => event.id > candidacy.id && event.type === 'role' && event.member === member);
-    if (next === undefined) return [];
+    if (next === undefined && !prelude.some(({ id }) => id === candidacy.id)) return [];
     const voters = events.flatMap((event) => {
       const isVote = event.type === 'message' && event.message === 'voteGranted' && event.to === member && event.term === term;
-      return isVote && event.loss === undefined && event.arrivesAt <= next.at ? event.from : [];
+      return isVote && event.loss === undefined && event.arrivesAt <= (next?.at ?? Number.POSITIVE_INFINITY) ? event.from : [];
     });
     const count = countAmong(frame.config, [member, ...voters]);
-    return count === undefined ? [] : [[isRole(next, 'leader') ? next.id : candidacy.id, count]];
+    return count === undefined ? [] : [[next !== undefined && isRole(next, 'leader') ? next.id : candidacy.id, count]];
   });
 }
 

@@ -179,7 +179,8 @@ export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[
     for (const y of ys)
       layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.12 });
     const end = to > context.live ? plot.x + plot.width : x + width;
-    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end)), ...anchorsAt(x, gaps)];
+    const besideLanes = [-1, 1].flatMap((side) => ys.map((y) => y + side * 1.25 * fontSize));
+    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end)), ...anchorsAt(x, besideLanes)];
     context.labelRequests.push({
       texts: context.labels.action(description),
       anchors,

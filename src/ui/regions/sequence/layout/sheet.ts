@@ -10,9 +10,9 @@ export interface LaneRow {
   readonly y: number;
 }
 
-/** A text's left end, or its right end, and its middle. */
+/** A text stands to the left or the right of this point, or is centred on it as far as the plot allows. */
 export interface LabelAnchor extends DiagramPoint {
-  readonly side: 'left' | 'right';
+  readonly side: 'left' | 'right' | 'centre';
   /** The text stands in a gap of its lane's line, and ends before this x. */
   readonly onLaneUntil?: number;
 }
@@ -26,6 +26,8 @@ export interface LabelRequest {
   readonly rank: number;
   /** Only one label of a group is shown, such as one for all messages of a broadcast. */
   readonly group?: string | undefined;
+  /** The text's middle stays between these two x, so that it is not read as the label of a neighbour. */
+  readonly within?: readonly [left: number, right: number] | undefined;
   /** The event that a click on it selects. */
   readonly id?: number;
 }
@@ -135,12 +137,15 @@ export function placeLabels(context: LayoutContext): void {
 
 /** Places the text at the best anchor of any of the requests. */
 function placeLabel(context: LayoutContext, requests: readonly LabelRequest[], text: string): boolean {
-  const { occupancy, layers, targets, measure, fontSize, palette } = context;
+  const { occupancy, layers, targets, measure, fontSize, palette, plot } = context;
   const height = 0.7 * fontSize;
   const options = requests.flatMap((request) => {
     const width = measure(text, request.font);
     return request.anchors.flatMap(({ x, y, side, onLaneUntil }, i) => {
-      const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
+      const centred = Math.max(plot.x, Math.min(plot.x + plot.width - width - 1, x - width / 2));
+      const box = { x: { left: x - width, right: x, centre: centred }[side], y: y - height / 2, width, height };
+      const middle = box.x + width / 2;
+      if (request.within !== undefined && (middle < request.within[0] || middle > request.within[1])) return [];
       const isOnLane = onLaneUntil !== undefined;
       if (isOnLane && box.x + width + 3 > onLaneUntil) return [];
       const cost = occupancy.costOf(box, isOnLane);
@@ -156,7 +161,8 @@ function placeLabel(context: LayoutContext, requests: readonly LabelRequest[], t
   const { colour, font, id } = request;
   const { width } = box;
   if (isOnLane) layers.lanes.push({ type: 'box', ...box, x: box.x - 3, width: width + 6, colour: palette.background });
-  occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
+  // The next label keeps a whole line's distance.
+  occupancy.addBox({ x: box.x - 3, y: y - fontSize + height / 2, width: width + 6, height: 2 * fontSize - height });
   layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
   if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });
   return true;

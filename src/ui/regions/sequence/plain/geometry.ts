@@ -1,4 +1,4 @@
-/** Fits an exchange into the width. Time is to scale within its parts, and each pause between them takes a fixed width. */
+/** Fits an exchange into the width. Time is to scale within each of its parts, and each pause between them takes a fixed width. */
 import { type Exchange, type Lane, type TimeRange, WORKLOAD_CLIENT } from '../../../../view/index.ts';
 import type { DiagramInput } from '../layout/primitives.ts';
 import { clientCapacity, shareLastRow, stackRows } from '../layout/rows.ts';
@@ -49,21 +49,24 @@ export function plainGeometry(input: DiagramInput, exchange: Exchange): PlainGeo
   const start = plot.x + lead;
   const pauseWidth = Math.min(5 * unit, plot.width / (3 * parts.length));
   const scaledWidth = plot.width - lead - 3 * unit - (parts.length - 1) * pauseWidth;
-  const pxPerTime = scaledWidth / Math.max(1, spanOfAll(parts));
+  // A part with slow messages gets no more room than a usual election, so that it does not squeeze the others.
+  const weights = parts.map((part) => Math.min(spanOf(part), USUAL_STEPS.other * input.index.recording.timing.slowestStep));
+  const pxPerWeight = scaledWidth / Math.max(1, sumOf(weights));
   const knots = parts.flatMap(({ from, to }, i) => {
-    const x = start + i * pauseWidth + spanOfAll(parts.slice(0, i)) * pxPerTime;
+    const x = start + i * pauseWidth + sumOf(weights.slice(0, i)) * pxPerWeight;
     return [
       { time: from, x },
-      { time: to, x: x + (to - from) * pxPerTime },
+      { time: to, x: x + (weights[i] ?? 0) * pxPerWeight },
     ];
   });
 
+  /** After the last part, time goes on at the same scale, so a slow message leaves the plot. */
   function xOf(time: number): number {
     const after = knots.findIndex((knot) => knot.time >= time);
-    const next = knots[after];
-    const previous = knots[after - 1];
-    if (next === undefined) return plot.x + plot.width;
-    if (previous === undefined) return time === next.time ? next.x : plot.x;
+    const next = knots.at(after);
+    const previous = after === 0 ? undefined : knots.at(after - 1);
+    if (next === undefined || previous === undefined) return time === next?.time ? next.x : plot.x;
+    if (next.time === previous.time) return plot.x + plot.width;
     return previous.x + ((time - previous.time) / (next.time - previous.time)) * (next.x - previous.x);
   }
 
@@ -71,6 +74,6 @@ export function plainGeometry(input: DiagramInput, exchange: Exchange): PlainGeo
   return { plot, rows, pitch, xOf, pauses };
 }
 
-function spanOfAll(ranges: readonly TimeRange[]): number {
-  return ranges.reduce((sum, range) => sum + spanOf(range), 0);
+function sumOf(numbers: readonly number[]): number {
+  return numbers.reduce((sum, each) => sum + each, 0);
 }

@@ -69,6 +69,8 @@ function layoutRoles(context: LayoutContext): void {
       // The label of a crash's band already says why the lane is dotted.
       if (segment.role === 'stopped' && faulty.includes(segment.member)) continue;
       const anchors = anchorsOnLane(context, y, from - 0.5 * context.fontSize, to);
+      // A new leader's stretch can be shorter than its label.
+      if (segment.role === 'leader' && to === right) anchors.push({ x: right - 1, y: y - 1.3 * context.fontSize, side: 'left' });
       context.labelRequests.push({ texts: labels.plain.role(segment), anchors, colour, font: 'bold', rank: RANK.term });
     }
   }

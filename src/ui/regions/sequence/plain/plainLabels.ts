@@ -92,8 +92,7 @@ function otherLabels(
       return count === undefined ? [] : [texts.committedBy(count.have, count.voters), texts.committed];
     case 'truncate': {
       const [first, ...others] = (deletedWrites.get(event.id) ?? []).map((text) => truncate(replaceControlChars(text), 24));
-      const writes = first === undefined || others.length === 0 ? first : texts.andMore(first, others.length);
-      return [...(writes === undefined ? [] : [texts.deletes(writes)]), texts.deletesFrom(event.index)];
+      return [...(first === undefined ? [] : [texts.deletes(first, others.length)]), texts.deletesFrom(event.index)];
     }
     case 'refusal': {
       const ignores = messages.sequence.marks.ignores(nameOf(event.candidate));

@@ -70,12 +70,11 @@ function requestLabel(
   y: number,
   size: number,
 ): void {
-  const { fontSize, palette, measure } = context;
+  const { fontSize, palette } = context;
   const isSelected = emphasisOf(context, event) === 'selected';
-  const distance = (isSelected ? size : size / 2) + 0.65 * fontSize;
-  const halfWidth = measure(texts[0] ?? '', 'bold') / 2;
+  const distance = (isSelected ? size : size / 2) + 0.85 * fontSize;
   const anchors = [-distance, distance].flatMap((dy): LabelAnchor[] => [
-    { x: x - halfWidth, y: y + dy, side: 'right' },
+    { x, y: y + dy, side: 'centre' },
     { x: x + size / 2, y: y + dy, side: 'right' },
     { x: x - size / 2, y: y + dy, side: 'left' },
   ]);

@@ -63,6 +63,8 @@ function requestLabel(
   const texts = delivered.length > 0 ? names : names.map(labels.lost);
   const isClient = event.type !== 'message';
   const usualRank = isImportant ? RANK.term : RANK.major;
+  const left = Math.min(...labelled.map(({ from }) => from.x)) - context.fontSize;
+  const right = Math.max(...labelled.map(({ to }) => to.x)) + context.fontSize;
   for (const arrow of labelled.toReversed()) {
     context.labelRequests.push({
       texts,
@@ -70,6 +72,7 @@ function requestLabel(
       colour: delivered.length > 0 ? arrow.colour : palette.fault,
       font: isClient || emphasis === 'selected' ? 'bold' : 'plain',
       rank: emphasis === 'selected' || (isClient && isImportant) ? RANK.selected : usualRank,
+      within: isClient ? undefined : [left, right],
       group,
       id: arrow.event.id,
     });
@@ -92,6 +95,7 @@ function messageAnchors(context: LayoutContext, arrow: Arrow): readonly LabelAnc
   return glyphSpots(context, arrow).flatMap(({ x, y }): LabelAnchor[] => [
     { x: x - gap, y, side: 'left' },
     { x: x + gap, y, side: 'right' },
+    { x, y, side: 'centre' },
   ]);
 }
 
