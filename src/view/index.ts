@@ -45,6 +45,8 @@ export { phaseRowOf } from './choosePhaseRow.ts';
 export * from './clientHistory/index.ts';
 export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
+export { exchangeAt, type SequenceExchange } from './exchange/exchange.ts';
+export type { ExchangePhase, Repair } from './exchange/exchangeFacts.ts';
 export { type ChangeRow, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';

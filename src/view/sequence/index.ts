@@ -4,8 +4,6 @@ export { eventRefOfRow } from '../../sim/index.ts';
 export { activityAt, type TrafficSpan } from './activity.ts';
 export { type CausalCone, causalCone, coneOfEvent } from './causalCone.ts';
 export * from './events.ts';
-export { type Exchange, exchangeAt } from './exchange/exchange.ts';
-export type { ExchangePhase, Repair } from './exchange/exchangeFacts.ts';
 export { findAppend, findEventAt, findEventOfRef, findRequest, pointOfRef } from './findEvents.ts';
 export { detailOf, positionOfId, sampleEvents, sequenceClients } from './levelOfDetail.ts';
 export { MERMAID_MAX_TEXT_SIZE, type MermaidLabels, mermaidLines, mermaidText } from './mermaid.ts';

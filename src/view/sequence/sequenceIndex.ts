@@ -28,9 +28,9 @@ import {
 import { batchAt } from '../fold/rowStore.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
-import { addSubject, createSubjects, type Subjects } from './exchange/subjects.ts';
 import { addBoot, addFault, type FaultBands } from './faultBands.ts';
 import { kindCode, messageKindCode } from './kindCodes.ts';
+import { addSubject, createSubjects, type Subjects } from './subjects.ts';
 
 export const FATE = { delivered: 0, cut: 1, stopped: 2, dropped: 3, lostAtRandom: 4, overflowed: 5 } as const;
 

@@ -2,7 +2,7 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatEvent } from '../../../i18n/index.ts';
-import type { Exchange, SequenceEvent } from '../../../view/index.ts';
+import type { SequenceEvent, SequenceExchange } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter, useSequenceView } from '../../core/hooks.ts';
@@ -24,7 +24,7 @@ export function SequenceDiagram() {
   const helpId = useId();
   const [caption, setCaption] = useState('');
   const [isFolded, setFolded] = useState(false);
-  const [exchange, setExchange] = useState<Exchange>();
+  const [exchange, setExchange] = useState<SequenceExchange>();
   const hasDetails = useSequenceView((view) => view.hasDetails);
   const describe = useMemo(
     () => (event: SequenceEvent | undefined) =>
@@ -85,7 +85,7 @@ export function SequenceDiagram() {
 }
 
 /** Tells screen readers what the strong arrows show. */
-function DecidingPath({ exchange }: { readonly exchange: Exchange }) {
+function DecidingPath({ exchange }: { readonly exchange: SequenceExchange }) {
   const messages = useMessages();
   return (
     <ol className="visually-hidden" aria-label={messages.sequence.decidingPath}>

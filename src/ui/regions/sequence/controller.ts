@@ -5,11 +5,11 @@
 import {
   activityAt,
   adjacentSequenceId,
-  type Exchange,
   exchangeAt,
   firstIdAfter,
   firstIdFrom,
   type SequenceEvent,
+  type SequenceExchange,
   type SequenceIndex,
   sequenceEventAt,
   sequenceOf,
@@ -24,8 +24,9 @@ import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import { createDiagramCanvas, fontSizeOf } from './diagramCanvas.ts';
 import type { GestureTarget } from './gestures.ts';
-import { adjacentTarget, eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
+import { adjacentTarget, eventAtPoint } from './layout/layoutDiagram.ts';
 import type { Diagram, DiagramHighlight, DiagramInput, DiagramLabels } from './layout/primitives.ts';
+import { layoutSequence } from './layoutSequence.ts';
 import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
 import { contains, fitActivity, followPlayhead, panRange, rangeOf, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
 
@@ -60,8 +61,8 @@ export function createController({ arrangement, runs, selection, sequence, sched
   let pinnedAt: number | undefined;
   /** Finding a burst is slow under load, and the result is the same anywhere between two events. */
   const followedActivity = createLatestCache<ReturnType<typeof activityAt>>();
-  const followedExchange = createLatestCache<Exchange | undefined>();
-  const distinctExchange = createLatestCache<Exchange | undefined>();
+  const followedExchange = createLatestCache<SequenceExchange | undefined>();
+  const distinctExchange = createLatestCache<SequenceExchange | undefined>();
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
@@ -115,7 +116,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
   }
 
   /** Undefined with Details, and before the first election. It keeps its identity while it does not change. */
-  function shownExchange(index: SequenceIndex, live: number, selectedId: number | undefined): Exchange | undefined {
+  function shownExchange(index: SequenceIndex, live: number, selectedId: number | undefined): SequenceExchange | undefined {
     if (sequence.getState().hasDetails) return undefined;
     const playhead = run().playhead();
     const pinnedId = pinnedAt === run().journal().length ? selectedId : undefined;
@@ -202,7 +203,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
         ...style,
         members: segments.reduce((most, { member }) => Math.max(most, member), members),
       };
-      painted = { input, diagram: layoutDiagram(input) };
+      painted = { input, diagram: layoutSequence(input) };
       painter.paint(canvas, size, painted.diagram, style);
     },
     painted: () => painted,
@@ -254,7 +255,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
 }
 
 /** Two exchanges with the same signature look the same. */
-function signatureOf(exchange: Exchange | undefined): string {
+function signatureOf(exchange: SequenceExchange | undefined): string {
   if (exchange === undefined) return '';
   const { events, path, parts, phases, isUnfolding, results } = exchange;
   const fates = events.map((event) => [event.id, 'loss' in event && event.loss?.at, 'arrivesAt' in event && event.arrivesAt]);

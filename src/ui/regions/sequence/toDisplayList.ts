@@ -2,8 +2,8 @@
 import { sequenceClients } from '../../../view/index.ts';
 import { createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
 import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
-import { layoutDiagram } from './layout/layoutDiagram.ts';
 import type { DiagramInput } from './layout/primitives.ts';
+import { layoutSequence } from './layoutSequence.ts';
 import { type Fonts, paintDiagram } from './paint.ts';
 import { clientsOf } from './plain/geometry.ts';
 
@@ -19,7 +19,7 @@ export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string, 
   const clients = shown.exchange === undefined ? sequenceClients(shown.index) : clientsOf(shown.exchange);
   const rows = shown.members + Math.min(MAX_CLIENT_ROWS, clients.length);
   const height = (rows + 0.6) * ROW_HEIGHT;
-  const diagram = layoutDiagram({ ...shown, playhead: undefined, width: WIDTH - 2 * MARGIN, height, fontSize: FONT_SIZE });
+  const diagram = layoutSequence({ ...shown, playhead: undefined, width: WIDTH - 2 * MARGIN, height, fontSize: FONT_SIZE });
   const { context, parts } = createCanvasRecorder();
   const top = notice === '' ? MARGIN : 2 * MARGIN + FONT_SIZE;
   if (notice !== '') {

@@ -1,5 +1,5 @@
 /** Computes the diagram's time range: zooming, panning, and following the activity or the playhead. Times are virtual µs. */
-import type { Exchange, TimeRange, TrafficSpan } from '../../../view/index.ts';
+import type { SequenceExchange, TimeRange, TrafficSpan } from '../../../view/index.ts';
 
 const MIN_SPAN = 1;
 const HOUR = 3_600_000_000;
@@ -13,7 +13,7 @@ export function spanOf({ from, to }: TimeRange): number {
   return to - from;
 }
 
-export function rangeOf({ parts }: Exchange): TimeRange {
+export function rangeOf({ parts }: SequenceExchange): TimeRange {
   return { from: parts[0]?.from ?? 0, to: parts.at(-1)?.to ?? 0 };
 }
 

@@ -6,8 +6,8 @@ import { zh } from '../../../../src/i18n/zh/index.ts';
 import { toSvg } from '../../../../src/ui/components/image/svg.ts';
 import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
 import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
-import { layoutDiagram } from '../../../../src/ui/regions/sequence/layout/layoutDiagram.ts';
 import type { DiagramInput } from '../../../../src/ui/regions/sequence/layout/primitives.ts';
+import { layoutSequence } from '../../../../src/ui/regions/sequence/layoutSequence.ts';
 import { PRINT_PALETTE } from '../../../../src/ui/regions/sequence/paint.ts';
 import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { rangeOf } from '../../../../src/ui/regions/sequence/viewport.ts';
@@ -43,7 +43,7 @@ function inputOf(run: Run, size = LAPTOP, messages: Messages = ENGLISH): Diagram
 }
 
 function textsOf(input: DiagramInput) {
-  const { clipped, frame } = layoutDiagram(input);
+  const { clipped, frame } = layoutSequence(input);
   return [...clipped, ...frame].flatMap((each) =>
     each.type === 'text' ? { ...each, right: each.x + input.measure(each.text, each.font) } : [],
   );

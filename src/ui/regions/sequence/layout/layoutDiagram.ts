@@ -1,8 +1,7 @@
-/** Lays out the sequence diagram as drawing primitives, and finds the event at a point. It needs no DOM. */
+/** Lays out the diagram with Details as drawing primitives, and finds the event at a point. It needs no DOM. */
 
 import { detailOf } from '../../../../view/index.ts';
 import { distanceToSegment } from '../../stage/geometry/primitives.ts';
-import { layoutExchange } from '../plain/layoutExchange.ts';
 import { layoutAxis } from './axis.ts';
 import { layoutLanes, layoutTicks } from './lanes.ts';
 import { layoutFaults, layoutMarks } from './marks.ts';
@@ -16,10 +15,6 @@ const PX_PER_EVENT = 3;
 const MIN_EVENTS = 240;
 
 export function layoutDiagram(input: DiagramInput): Diagram {
-  return input.exchange === undefined ? layoutDetails(input) : layoutExchange(input, input.exchange);
-}
-
-function layoutDetails(input: DiagramInput): Diagram {
   const context = createLayoutContext(input, detailedGeometry(input));
   const { plot } = context;
   const untilLive = { ...input.range, to: Math.min(input.range.to, input.live) };

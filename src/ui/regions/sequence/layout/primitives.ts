@@ -2,17 +2,18 @@
 import type {
   ActionDescription,
   CausalCone,
-  Exchange,
+  ExchangePhase,
   FlightKind,
   Lane,
   LaneSegment,
+  Repair,
   SequenceEvent,
+  SequenceExchange,
   SequenceFilter,
   SequenceIndex,
   TimeRange,
 } from '../../../../view/index.ts';
 import type { Rect as DiagramBox, Point as DiagramPoint } from '../../stage/geometry/primitives.ts';
-import type { PlainLabels } from '../plain/plainLabels.ts';
 
 export type { DiagramBox, DiagramPoint };
 
@@ -44,6 +45,16 @@ export interface DiagramLabels {
   readonly plain: PlainLabels;
 }
 
+export interface PlainLabels {
+  phase(phase: ExchangePhase['phase']): readonly string[];
+  repair(repair: Repair): readonly string[];
+  role(segment: LaneSegment): readonly string[];
+  event(event: SequenceEvent, exchange: SequenceExchange): readonly string[];
+  later(duration: string): string;
+  readonly noResponse: string;
+  readonly key: Readonly<Record<'fsync' | 'commit' | 'lost' | 'path', string>>;
+}
+
 export interface DiagramHighlight {
   /** The selected events. */
   isSelected(event: SequenceEvent): boolean;
@@ -60,7 +71,7 @@ export interface DiagramInput {
   readonly segments: readonly LaneSegment[];
   readonly members: number;
   /** What the plain diagram shows. With Details it is undefined, and the range and the filter choose the events. */
-  readonly exchange?: Exchange | undefined;
+  readonly exchange?: SequenceExchange | undefined;
   readonly range: TimeRange;
   readonly filter: SequenceFilter;
   /** Nothing is known after this time. */

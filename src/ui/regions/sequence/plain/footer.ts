@@ -3,7 +3,6 @@ import { duration } from '../../../../i18n/index.ts';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import type { Primitive } from '../layout/primitives.ts';
 import type { LayoutContext } from '../layout/sheet.ts';
-import { spanOf } from '../viewport.ts';
 import type { PlainGeometry } from './geometry.ts';
 
 /** A stretch of the line, px. */
@@ -34,7 +33,7 @@ export function layoutFooter(context: LayoutContext, pauses: PlainGeometry['paus
   for (const pause of pauses) {
     addText([labels.plain.later(duration(pause.duration)), duration(pause.duration)], pause.x, 0.5, palette.foreground);
   }
-  if (pauses.length === 0) addText([duration(spanOf(range))], plot.x + plot.width, 1, palette.muted);
+  if (pauses.length === 0) addText([duration(range.to - range.from)], plot.x + plot.width, 1, palette.muted);
   addText([formatClock(range.from)], 8, 0, palette.muted);
 
   let left = plot.x + 0.2 * plot.width;

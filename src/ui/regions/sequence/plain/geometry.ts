@@ -1,9 +1,8 @@
 /** Fits an exchange into the width. Time is to scale within each of its parts, and each pause between them takes a fixed width. */
-import { type Exchange, type Lane, type TimeRange, WORKLOAD_CLIENT } from '../../../../view/index.ts';
+import { type Lane, type SequenceExchange, type TimeRange, WORKLOAD_CLIENT } from '../../../../view/index.ts';
 import type { DiagramInput } from '../layout/primitives.ts';
 import { clientCapacity, shareLastRow, stackRows } from '../layout/rows.ts';
 import { type DiagramGeometry, NARROW } from '../layout/sheet.ts';
-import { spanOf } from '../viewport.ts';
 
 export interface PlainGeometry extends DiagramGeometry {
   /** The middle of each pause, and its duration. */
@@ -14,24 +13,24 @@ export interface PlainGeometry extends DiagramGeometry {
 const USUAL_STEPS = { request: 4.8, other: 6 };
 
 /** While an exchange unfolds, its last part has room for the rest, so that the diagram stands still. */
-function shownParts({ parts, isUnfolding, openRequest }: Exchange, { index }: DiagramInput): readonly TimeRange[] {
+function shownParts({ parts, isUnfolding, openRequest }: SequenceExchange, { index }: DiagramInput): readonly TimeRange[] {
   const last = parts.at(-1);
   if (last === undefined || !isUnfolding) return parts;
   const steps = openRequest === undefined ? USUAL_STEPS.other : USUAL_STEPS.request;
   return parts.with(-1, { from: last.from, to: Math.max(last.to, last.from + steps * index.recording.timing.slowestStep) });
 }
 
-export function clientsOf({ events }: Exchange): readonly Lane[] {
+export function clientsOf({ events }: SequenceExchange): readonly Lane[] {
   const clients = new Set(events.flatMap((event) => ('client' in event ? event.client : [])));
   return [...clients].sort((a, b) => a - b).map((client) => -client);
 }
 
 /** A workload's messages are drawn, but their marks and labels would bury those of the exchange. */
-export function isBusy(exchange: Exchange): boolean {
+export function isBusy(exchange: SequenceExchange): boolean {
   return clientsOf(exchange).includes(-WORKLOAD_CLIENT);
 }
 
-export function plainGeometry(input: DiagramInput, exchange: Exchange): PlainGeometry {
+export function plainGeometry(input: DiagramInput, exchange: SequenceExchange): PlainGeometry {
   const { width, fontSize, measure } = input;
   // The phases have a line above the lanes, and the key has one below.
   const lineHeight = fontSize + 8;
@@ -50,7 +49,7 @@ export function plainGeometry(input: DiagramInput, exchange: Exchange): PlainGeo
   const pauseWidth = Math.min(5 * unit, plot.width / (3 * parts.length));
   const scaledWidth = plot.width - lead - 3 * unit - (parts.length - 1) * pauseWidth;
   // A part with slow messages gets no more room than a usual election, so that it does not squeeze the others.
-  const weights = parts.map((part) => Math.min(spanOf(part), USUAL_STEPS.other * input.index.recording.timing.slowestStep));
+  const weights = parts.map(({ from, to }) => Math.min(to - from, USUAL_STEPS.other * input.index.recording.timing.slowestStep));
   const pxPerWeight = scaledWidth / Math.max(1, sumOf(weights));
   const knots = parts.flatMap(({ from, to }, i) => {
     const x = start + i * pauseWidth + sumOf(weights.slice(0, i)) * pxPerWeight;

@@ -1,5 +1,5 @@
 /** Lays out the plain diagram, which shows one exchange like a figure in a textbook. */
-import { type Exchange, faultBandsIn } from '../../../../view/index.ts';
+import { faultBandsIn, type SequenceExchange } from '../../../../view/index.ts';
 import { roleLine } from '../layout/lanes.ts';
 import { layoutFaults } from '../layout/marks.ts';
 import { isTransfer } from '../layout/messages.ts';
@@ -12,7 +12,7 @@ import { layoutPhases, layoutTitle } from './phaseBands.ts';
 import { layoutPlainMarks } from './plainMarks.ts';
 import { layoutWaves } from './waves.ts';
 
-export function layoutExchange(input: DiagramInput, exchange: Exchange): Diagram {
+export function layoutExchange(input: DiagramInput, exchange: SequenceExchange): Diagram {
   const geometry = plainGeometry(input, exchange);
   // The deciding path is already strong, so a selection fades nothing.
   const highlight = input.highlight && { ...input.highlight, cone: undefined };

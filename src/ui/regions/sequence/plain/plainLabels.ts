@@ -1,17 +1,9 @@
 /** The translated labels of the plain diagram. Each list goes from the longest text to the shortest. */
 import { replaceControlChars, truncate } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
-import type { Exchange, ExchangePhase, LaneSegment, MessageEvent, Repair, SequenceEvent } from '../../../../view/index.ts';
+import type { ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
 
-export interface PlainLabels {
-  phase(phase: ExchangePhase['phase']): readonly string[];
-  repair(repair: Repair): readonly string[];
-  role(segment: LaneSegment): readonly string[];
-  event(event: SequenceEvent, exchange: Exchange): readonly string[];
-  later(duration: string): string;
-  readonly noResponse: string;
-  readonly key: Messages['sequence']['plain']['key'];
-}
+import type { PlainLabels } from '../layout/primitives.ts';
 
 type EventLabels = (event: SequenceEvent) => readonly string[];
 
@@ -38,7 +30,7 @@ export function plainLabels(messages: Messages, nameOf: (member: number) => stri
   };
 }
 
-function messageLabels(messages: Messages, event: MessageEvent, { events }: Exchange): readonly string[] | undefined {
+function messageLabels(messages: Messages, event: MessageEvent, { events }: SequenceExchange): readonly string[] | undefined {
   const { flightLabels } = messages;
   const texts = messages.sequence.plain;
   const { from, to, index, term, at, arrivesAt } = event;
@@ -74,7 +66,7 @@ function messageLabels(messages: Messages, event: MessageEvent, { events }: Exch
 function otherLabels(
   messages: Messages,
   event: Exclude<SequenceEvent, MessageEvent>,
-  { counts, deletedWrites, results, path }: Exchange,
+  { counts, deletedWrites, results, path }: SequenceExchange,
   nameOf: (member: number) => string,
 ): readonly string[] | undefined {
   const texts = messages.sequence.plain;

@@ -1,11 +1,11 @@
 /** Lays out the plain diagram's marks on the lanes: what is on disk, committed or deleted, and what changed a role. */
-import type { Exchange, SequenceEvent } from '../../../../view/index.ts';
+import type { SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
 import { createSegmentLookup, type LaneEvent, SHAPES } from '../layout/marks.ts';
 import { boxAround } from '../layout/occupancy.ts';
 import { emphasisOf, type LabelAnchor, type LayoutContext, RANK } from '../layout/sheet.ts';
 import { isBusy } from './geometry.ts';
 
-export function layoutPlainMarks(context: LayoutContext, exchange: Exchange, events: readonly LaneEvent[]): void {
+export function layoutPlainMarks(context: LayoutContext, exchange: SequenceExchange, events: readonly LaneEvent[]): void {
   const { index, layers, palette, scale, pitch, labels } = context;
   const size = Math.min(0.45 * pitch, (context.isNarrow ? 9 : 11) * scale);
   const segmentAt = createSegmentLookup(context);
@@ -38,7 +38,7 @@ export function layoutPlainMarks(context: LayoutContext, exchange: Exchange, eve
 }
 
 /** An event without a mark is told by its arrow, or by the style of its lane. */
-function hasMark(exchange: Exchange, event: LaneEvent, texts: readonly string[]): boolean {
+function hasMark(exchange: SequenceExchange, event: LaneEvent, texts: readonly string[]): boolean {
   const { events, path, phases } = exchange;
   const isAboutEntry = event.type === 'fsync' || event.type === 'commit';
   if (isAboutEntry && !path.has(event.id) && (isBusy(exchange) || phases.some(({ phase }) => phase === 'leader'))) return false;

@@ -1,5 +1,5 @@
 /** Lays out the plain diagram's arrows. A wave is the messages of one kind that say the same, and has one label. */
-import type { Exchange } from '../../../../view/index.ts';
+import type { SequenceExchange } from '../../../../view/index.ts';
 import { type Arrow, type ArrowEvent, addLine, arrowOf, glyphSpots, type LineStyle } from '../layout/messages.ts';
 import { boxAround } from '../layout/occupancy.ts';
 import { anchorsOnLane, type LabelAnchor, type LayoutContext, RANK } from '../layout/sheet.ts';
@@ -8,7 +8,7 @@ import { isBusy } from './geometry.ts';
 const STRONG_LINE: LineStyle = { width: 2.2, head: 9, alpha: 1 };
 const QUIET_LINE: LineStyle = { width: 1, head: 6, alpha: 0.5 };
 
-export function layoutWaves(context: LayoutContext, exchange: Exchange, events: readonly ArrowEvent[]): void {
+export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, events: readonly ArrowEvent[]): void {
   const { layers, palette, scale, occupancy } = context;
   const isStrong = ({ event }: Arrow) => exchange.path.has(event.id);
   const arrows = events.flatMap((event) => arrowOf(context, event) ?? []);
@@ -40,7 +40,7 @@ function connectPath({ layers, scale }: LayoutContext, strong: readonly Arrow[])
   }
 }
 
-function waveOf({ parts }: Exchange, { event, emphasis }: Arrow): string {
+function waveOf({ parts }: SequenceExchange, { event, emphasis }: Arrow): string {
   if (event.type !== 'message' || emphasis === 'selected') return String(event.id);
   const { message, term, index, count, effect, at } = event;
   return [parts.findIndex(({ to }) => at <= to), message, term, message === 'commit' ? 0 : index, count, effect].join();
@@ -48,7 +48,7 @@ function waveOf({ parts }: Exchange, { event, emphasis }: Arrow): string {
 
 function requestLabel(
   context: LayoutContext,
-  exchange: Exchange,
+  exchange: SequenceExchange,
   group: string,
   wave: readonly Arrow[],
   isImportant: boolean,
@@ -99,7 +99,7 @@ function messageAnchors(context: LayoutContext, arrow: Arrow): readonly LabelAnc
   ]);
 }
 
-function requestWaitingLabel(context: LayoutContext, { openRequest, isUnfolding }: Exchange): void {
+function requestWaitingLabel(context: LayoutContext, { openRequest, isUnfolding }: SequenceExchange): void {
   const { plot, labels, palette } = context;
   const y = openRequest?.type === 'request' && !isUnfolding ? context.yOf(-openRequest.client) : undefined;
   if (y === undefined) return;

@@ -2,10 +2,10 @@
  * Finds the event that led to another one, from the rules of Raft: a reply answers a request, a commit follows an acknowledgement,
  * and so on. The historian knows the exact causes, but needs a replay, for which a paint cannot wait.
  */
-import type { FlightKind } from '../../frame/frame.ts';
-import { type MessageEvent, PAUSE, type SequenceEvent } from '../events.ts';
-import { sequenceEventAt } from '../readEvents.ts';
-import { FATE, type SequenceIndex } from '../sequenceIndex.ts';
+import type { FlightKind } from '../frame/frame.ts';
+import { type MessageEvent, PAUSE, type SequenceEvent } from '../sequence/events.ts';
+import { sequenceEventAt } from '../sequence/readEvents.ts';
+import { FATE, type SequenceIndex } from '../sequence/sequenceIndex.ts';
 
 /** A search looks at this many earlier events, which are several seconds of an idle cluster. */
 const MAX_LOOKBACK = 600;

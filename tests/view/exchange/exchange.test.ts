@@ -2,9 +2,9 @@
 /** The plain diagram's exchange: what it is about, what it leaves out, and that its path and counts are true. */
 import { describe, expect, it } from 'vitest';
 import {
-  type Exchange,
   exchangeAt,
   type SequenceEvent,
+  type SequenceExchange,
   sequenceEventAt,
   sequenceIds,
   sequenceOf,
@@ -15,7 +15,7 @@ import { openInlineRun } from '../../ui/inlineRun.ts';
 import { DIAGRAM_RUNS, typedRun } from '../../ui/regions/diagramRuns.ts';
 import { randomRun } from '../changes/randomRuns.ts';
 
-function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): Exchange {
+function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): SequenceExchange {
   const exchange = exchangeAt({ index: sequenceOf(run.recording()), frame: run.frame(), live }, run.playhead(), selected);
   if (exchange === undefined) throw new Error('no exchange');
   return exchange;
@@ -23,8 +23,8 @@ function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): Exch
 
 const nameOf = (event: SequenceEvent) => (event.type === 'message' ? event.message : event.type);
 const arrowsOf = (events: readonly SequenceEvent[]) => events.filter((event) => 'arrivesAt' in event).map(nameOf);
-const pathOf = ({ events, path }: Exchange) => arrowsOf(events.filter(({ id }) => path.has(id)));
-const phasesOf = ({ phases }: Exchange) => phases.map(({ phase }) => phase);
+const pathOf = ({ events, path }: SequenceExchange) => arrowsOf(events.filter(({ id }) => path.has(id)));
+const phasesOf = ({ phases }: SequenceExchange) => phases.map(({ phase }) => phase);
 
 describe('an exchange', () => {
   it('follows a put from the request to the response, without the messages that change nothing', async () => {

@@ -1,7 +1,10 @@
-/** Lists the events that an exchange can be about, while the index is built. A search backwards would be slow under a workload. */
-import { AnswerRow, isPageLookUp, MESSAGE_CODE, ROW_KIND, RoleRow, type Row, SendRow } from '../../../sim/index.ts';
-import { ROLES } from '../../fold/members.ts';
-import type { SequenceIndex } from '../sequenceIndex.ts';
+/**
+ * Lists the events that an exchange (`../exchange`) can be about, while the index is built. A search backwards would be slow
+ * under a workload.
+ */
+import { AnswerRow, isPageLookUp, MESSAGE_CODE, ROW_KIND, RoleRow, type Row, SendRow } from '../../sim/index.ts';
+import { ROLES } from '../fold/members.ts';
+import type { Recording } from '../fold/traceRecording.ts';
 
 /** The lists hold event ids, ascending. */
 export interface Subjects {
@@ -17,12 +20,20 @@ export interface Subjects {
   readonly commitIndexes: Map<number, number>;
 }
 
+/** The part of the sequence index that is read here. */
+interface IndexSoFar {
+  readonly recording: Recording;
+  readonly subjects: Subjects;
+  readonly orderOfCall: ReadonlyMap<number, number>;
+  readonly columns: { readonly from: Int16Array };
+}
+
 export function createSubjects(): Subjects {
   return { ids: [], campaigns: [], idsOfCall: new Map(), leaders: new Set(), commitIndexes: new Map() };
 }
 
 /** @param id of the event that the index has just made from the row */
-export function addSubject(index: SequenceIndex, row: Row, id: number): void {
+export function addSubject(index: IndexSoFar, row: Row, id: number): void {
   const { subjects } = index;
   switch (row.kind) {
     case ROW_KIND.commit:
@@ -62,7 +73,7 @@ function isCatchUp({ commitIndexes }: Subjects, row: Row): boolean {
   return row.index - SendRow.entryCount(row) < (commitIndexes.get(row.a) ?? 0);
 }
 
-function addCallEvent({ subjects, recording, orderOfCall, columns }: SequenceIndex, row: Row, id: number): void {
+function addCallEvent({ subjects, recording, orderOfCall, columns }: IndexSoFar, row: Row, id: number): void {
   const action = recording.actions.get(orderOfCall.get(row.ref) ?? -1);
   if (action?.type !== 'call' || action.request.type === 'leaseKeepAlive' || isPageLookUp(action)) return;
   const earlier = subjects.idsOfCall.get(row.ref) ?? [];

@@ -1,11 +1,11 @@
 /** Chooses what an exchange is about: the latest request, election or repair at a time. */
-import type { Frame } from '../../frame/frame.ts';
-import { type RequestOperation, requestOperationOf } from '../../frame/operations.ts';
-import type { SequenceEvent } from '../events.ts';
-import { findEventAt } from '../findEvents.ts';
-import { positionOfId } from '../levelOfDetail.ts';
-import { firstIdAfter, sequenceEventAt } from '../readEvents.ts';
-import { kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+import type { Frame } from '../frame/frame.ts';
+import { type RequestOperation, requestOperationOf } from '../frame/operations.ts';
+import type { SequenceEvent } from '../sequence/events.ts';
+import { findEventAt } from '../sequence/findEvents.ts';
+import { positionOfId } from '../sequence/levelOfDetail.ts';
+import { firstIdAfter, sequenceEventAt } from '../sequence/readEvents.ts';
+import { kindIndexOf, type SequenceIndex } from '../sequence/sequenceIndex.ts';
 import { chainOf } from './causes.ts';
 
 /** What is known of a run: its events up to `live`, and the frame at the playhead. */
@@ -15,7 +15,7 @@ export interface ExchangeSource {
   readonly live: number;
 }
 
-export interface Topic {
+export interface ExchangeTopic {
   /** The events that must be shown, in time order. */
   readonly events: readonly SequenceEvent[];
   /** What came just before an election: the candidacies of a split vote, or the old leader's stepping down. */
@@ -37,7 +37,7 @@ export function isRole(event: SequenceEvent, role: string): event is Extract<Seq
  * A member without a majority campaigns again and again. A campaign that is not won therefore does not replace what has happened
  * since the latest fault.
  */
-export function topicAt(source: ExchangeSource, time: number): Topic | undefined {
+export function topicAt(source: ExchangeSource, time: number): ExchangeTopic | undefined {
   const { index } = source;
   const endId = firstIdAfter(index, time);
   const subject = lastBefore(index.subjects.ids, endId);
@@ -60,7 +60,7 @@ export function lastBefore(ids: readonly number[], id: number): number {
   return ids[positionOfId(ids, id) - 1] ?? -1;
 }
 
-function topicOfCall(source: ExchangeSource, call: number, subject: number): Topic {
+function topicOfCall(source: ExchangeSource, call: number, subject: number): ExchangeTopic {
   const { index, frame, live } = source;
   const ids = (index.subjects.idsOfCall.get(call) ?? []).filter((id) => id < firstIdAfter(index, live));
   const end = Math.max(MAX_CALL_EVENTS, ids.indexOf(subject) + 1);
@@ -92,13 +92,13 @@ export function deletionOf({ index }: ExchangeSource, { entry, starts }: Request
   return undefined;
 }
 
-function topicAround(source: ExchangeSource, id: number): Topic {
+function topicAround(source: ExchangeSource, id: number): ExchangeTopic {
   const events = neighboursOf(source, id);
   const [first] = events;
   return { events, prelude: first !== undefined && isCampaign(first) ? preludeOf(source, first) : [] };
 }
 
-export function isAboutCall({ events }: Topic): boolean {
+export function isAboutCall({ events }: ExchangeTopic): boolean {
   return events.some((event) => 'call' in event);
 }
 

@@ -1,12 +1,12 @@
 /** Derives what an exchange says beyond its events: its phases, the counts of its majorities, and the fates of its requests. */
-import type { CommandResult } from '../../frame/commandResult.ts';
-import type { ConfigFrame } from '../../frame/configFrame.ts';
-import { quorumHalves } from '../../frame/membership.ts';
-import type { OperationPhase, TrackedOperation } from '../../frame/operations.ts';
-import { hasPhases, phasesOf } from '../../phases/phaseRow.ts';
-import type { SequenceEvent, TimeRange } from '../events.ts';
-import { findRequest } from '../findEvents.ts';
-import { deletionOf, type ExchangeSource, isAboutCall, isCampaign, isRole, type Topic } from './chooseTopic.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
+import type { ConfigFrame } from '../frame/configFrame.ts';
+import { quorumHalves } from '../frame/membership.ts';
+import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
+import { hasPhases, phasesOf } from '../phases/phaseRow.ts';
+import type { SequenceEvent, TimeRange } from '../sequence/events.ts';
+import { findRequest } from '../sequence/findEvents.ts';
+import { deletionOf, type ExchangeSource, type ExchangeTopic, isAboutCall, isCampaign, isRole } from './chooseTopic.ts';
 
 export interface ExchangePhase extends TimeRange {
   readonly phase: OperationPhase | 'splitVote';
@@ -41,7 +41,7 @@ export interface ExchangeFacts {
 
 export function factsOf(
   source: ExchangeSource,
-  topic: Topic,
+  topic: ExchangeTopic,
   events: readonly SequenceEvent[],
   parts: readonly TimeRange[],
 ): ExchangeFacts {
@@ -56,7 +56,7 @@ export function factsOf(
   };
 }
 
-function repairOf(topic: Topic): Repair | undefined {
+function repairOf(topic: ExchangeTopic): Repair | undefined {
   const { events } = topic;
   if (isAboutCall(topic) || events.some((event) => event.type === 'role' && event.role !== 'follower')) return undefined;
   const repaired = {
@@ -74,7 +74,7 @@ function receiverOfEntries(event: SequenceEvent): readonly number[] {
 }
 
 /** The election of the winner, or else of the member that came furthest. */
-function electionOf({ frame }: ExchangeSource, { events }: Topic): TrackedOperation | undefined {
+function electionOf({ frame }: ExchangeSource, { events }: ExchangeTopic): TrackedOperation | undefined {
   const [event] = ['leader', 'candidate', 'preCandidate'].flatMap((role) => events.filter((each) => isRole(each, role)));
   if (event === undefined) return undefined;
   return [...frame.operations, ...frame.phaseTable.values()].findLast(
@@ -82,7 +82,7 @@ function electionOf({ frame }: ExchangeSource, { events }: Topic): TrackedOperat
   );
 }
 
-function phasesIn(source: ExchangeSource, topic: Topic, parts: readonly TimeRange[]): readonly ExchangePhase[] {
+function phasesIn(source: ExchangeSource, topic: ExchangeTopic, parts: readonly TimeRange[]): readonly ExchangePhase[] {
   const { frame, live } = source;
   const operation = topic.request ?? electionOf(source, topic);
   if (operation === undefined || !hasPhases(frame, operation)) return [];
@@ -109,7 +109,10 @@ function countAmong(config: ConfigFrame, members: readonly number[]): VoterCount
 }
 
 /** A leader counts the acknowledgements that have arrived, and its own disk. */
-function acknowledgementCount({ request, events: subjects }: Topic, events: readonly SequenceEvent[]): [number, VoterCount][] {
+function acknowledgementCount(
+  { request, events: subjects }: ExchangeTopic,
+  events: readonly SequenceEvent[],
+): [number, VoterCount][] {
   const commit = subjects.find((event) => event.type === 'commit');
   if (request?.entry === undefined || commit?.type !== 'commit' || commit.member !== request.entry.leader) return [];
   const { leader, term, index, config } = request.entry;
@@ -124,7 +127,11 @@ function acknowledgementCount({ request, events: subjects }: Topic, events: read
 }
 
 /** A candidate's votes are counted when it wins, or when it has stopped campaigning. */
-function voteCounts({ frame }: ExchangeSource, { prelude }: Topic, events: readonly SequenceEvent[]): [number, VoterCount][] {
+function voteCounts(
+  { frame }: ExchangeSource,
+  { prelude }: ExchangeTopic,
+  events: readonly SequenceEvent[],
+): [number, VoterCount][] {
   return events.flatMap((candidacy): [number, VoterCount][] => {
     if (!isRole(candidacy, 'candidate')) return [];
     const { member, term } = candidacy;

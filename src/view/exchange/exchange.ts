@@ -2,15 +2,15 @@
  * Builds an exchange, which is what the plain sequence diagram shows: the events of one request, election or repair, without the
  * idle time between them and without the messages that changed nothing.
  */
-import { PAUSE, type SequenceEvent, type TimeRange } from '../events.ts';
-import { kindCode } from '../kindCodes.ts';
-import { firstIdAfter, firstIdFrom, sequenceEventAt } from '../readEvents.ts';
-import { FATE, kindIndexOf, type SequenceIndex } from '../sequenceIndex.ts';
+import { PAUSE, type SequenceEvent, type TimeRange } from '../sequence/events.ts';
+import { kindCode } from '../sequence/kindCodes.ts';
+import { firstIdAfter, firstIdFrom, sequenceEventAt } from '../sequence/readEvents.ts';
+import { FATE, kindIndexOf, type SequenceIndex } from '../sequence/sequenceIndex.ts';
 import { causeOf, chainOf } from './causes.ts';
-import { type ExchangeSource, isAboutCall, isCampaign, isRole, lastBefore, type Topic, topicAt } from './chooseTopic.ts';
+import { type ExchangeSource, type ExchangeTopic, isAboutCall, isCampaign, isRole, lastBefore, topicAt } from './chooseTopic.ts';
 import { type ExchangeFacts, factsOf } from './exchangeFacts.ts';
 
-export interface Exchange extends ExchangeFacts {
+export interface SequenceExchange extends ExchangeFacts {
   /** The stretches of time that are shown, in order. There is at least one. */
   readonly parts: readonly TimeRange[];
   /** In time order. */
@@ -31,7 +31,7 @@ const MAX_SLOWDOWN = 3;
  * The latest exchange at `time`; undefined before the first. A selected event is always shown: in that exchange, in the one of its
  * own time, or alone with its causes.
  */
-export function exchangeAt(source: ExchangeSource, time: number, selected?: SequenceEvent): Exchange | undefined {
+export function exchangeAt(source: ExchangeSource, time: number, selected?: SequenceEvent): SequenceExchange | undefined {
   const at = (moment: number) => {
     const topic = topicAt(source, moment);
     return topic && buildExchange(source, topic, selected);
@@ -44,7 +44,7 @@ export function exchangeAt(source: ExchangeSource, time: number, selected?: Sequ
   return { ...buildExchange(source, { events: [selected], prelude: [] }, selected), repair: undefined };
 }
 
-function buildExchange(source: ExchangeSource, topic: Topic, selected: SequenceEvent | undefined): Exchange {
+function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: SequenceEvent | undefined): SequenceExchange {
   const { index, live } = source;
   const win = topic.events.find((event) => isRole(event, 'leader'));
   // The members that follow a winner decide nothing.
@@ -92,7 +92,7 @@ function mergeRanges(ranges: readonly TimeRange[]): TimeRange[] {
 }
 
 /** An election ends when its winner's first messages have arrived, and a repair when it has been acknowledged. */
-function aftermathEndOf({ index, frame }: ExchangeSource, topic: Topic, event: SequenceEvent): number {
+function aftermathEndOf({ index, frame }: ExchangeSource, topic: ExchangeTopic, event: SequenceEvent): number {
   if (isRole(event, 'leader')) return lastArrivalOf(index, event);
   const burstEnd = burstEndOf(index, event.id);
   if (isCampaign(event) || isAboutCall(topic)) return burstEnd;
@@ -126,7 +126,7 @@ function idsBetween(first: number, end: number): number[] {
 }
 
 /** The user's latest fault or repair before an election or a repair, unless another subject lies between. */
-function precedingFaults({ index }: ExchangeSource, topic: Topic, start: number): readonly SequenceEvent[] {
+function precedingFaults({ index }: ExchangeSource, topic: ExchangeTopic, start: number): readonly SequenceEvent[] {
   const firstId = firstIdFrom(index, start);
   const id = lastBefore(kindIndexOf(index, 'fault').ids, firstId);
   if (id <= lastBefore(index.subjects.ids, firstId) || isAboutCall(topic) || topic.prelude.some(isCampaign)) return [];
