@@ -25,6 +25,8 @@ export interface FrameBuilder {
   fold: Fold;
   time: number;
   frame: Frame;
+  /** The frame of the latest time that has been projected. */
+  latestFrame: Frame;
   /** Versions of the members in `frame`. */
   versions: number[];
   topology: number;
@@ -38,13 +40,15 @@ export interface FrameBuilder {
  */
 export function createFrameBuilder(recording: Recording, names: readonly string[]): FrameBuilder {
   const fold = createFold(recording.members);
+  const frame = frameOfFold(cloneFold(fold), 0, recording);
   const frameBuilder: FrameBuilder = {
     recording,
     keyframes: [cloneFold(fold)],
     nearby: [],
     fold,
     time: 0,
-    frame: frameOfFold(cloneFold(fold), 0, recording),
+    frame,
+    latestFrame: frame,
     versions: [],
     topology: -1,
     names,
@@ -188,6 +192,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     phaseTable: recording.phaseTable,
     initialStore: frameBuilder.recording.initialStore,
   };
+  if (frameBuilder.time >= frameBuilder.latestFrame.time) frameBuilder.latestFrame = frameBuilder.frame;
 }
 
 function clusterTables(recording: Recording, { newCluster }: Fold, time: number) {

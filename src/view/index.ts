@@ -157,6 +157,7 @@ export * from './requests/index.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './results/index.ts';
 export * from './rules/index.ts';
+export * from './runSummary.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
 export { committedTerm, finalFateOf } from './selectors/entryFate.ts';

@@ -236,7 +236,7 @@ function eventOf(state: TimelineBuilder, action: Action, time: number): Timeline
   if (description === undefined || action.type === 'cancel') return undefined;
   if (action.type === 'call' && isPageLookUp(action)) return undefined;
   const event = { time, action: description, text: description.text };
-  if (action.type === 'call') return { ...event, kind: 'call', fault: false, members: action.endpoints };
+  if (action.type === 'call') return { ...event, kind: 'call', call: action.call, fault: false, members: action.endpoints };
   const members = 'links' in action ? membersOf(action.links) : description.members;
   const is = makesThreeOrMoreGroups(state, action) ? 'split' : description.is;
   return { ...event, action: { ...description, is }, kind: kindOf(action), fault: isHarmful(action), members };

@@ -23,6 +23,7 @@ import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { withNamedLinks } from '../frame/messageRules.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { arrivedVoters } from './arrivedVotes.ts';
+import { withPeriodOf } from './clusterPeriods.ts';
 import { withNetworkAction } from './networkChanges.ts';
 
 const NO_REPAIRS: readonly string[] = ['cut', 'isolate', 'stop', 'pause', 'shutdown', 'call', 'drop', 'hold'];
@@ -68,6 +69,7 @@ export function compareCluster(
     generation: newCluster?.generation ?? 0,
     loss: frame.losses?.at(-1),
     breach: breach?.type,
+    periods: withPeriodOf(before.periods, frame),
   };
   // A restore, or a bootstrap after wipes, also begins a generation.
   const forced =

@@ -103,6 +103,7 @@ export function createChangeState(members: number): ChangeState {
       rejections: [],
       sentVotes: [],
       campaigns: [],
+      periods: [],
     },
     applied: 0,
     lastWrite: 0,

@@ -3,6 +3,7 @@
 import type { Chunks } from '../../base/index.ts';
 import type { Action, FailedStart, StoreNote } from '../../sim/index.ts';
 import type { RequestState } from './callPhase.ts';
+import type { ClusterPeriod } from './clusterPeriod.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { ActionDescription } from './faultTypes.ts';
 import type { LockContender } from './lockContenders.ts';
@@ -328,6 +329,8 @@ export interface ClusterFacts {
   /** Each campaign since the last election adds its term. Only those of the latest two terms are kept. */
   readonly campaigns: readonly number[];
   readonly transfer?: OpenTransfer | undefined;
+  /** These are the periods of the whole run so far, in order of time. */
+  readonly periods: readonly ClusterPeriod[];
 }
 
 /** The leader of `term` has begun a transfer, which has no outcome yet. */

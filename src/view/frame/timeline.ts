@@ -16,6 +16,8 @@ export interface TimelineEvent {
   readonly members: readonly number[];
   /** For a call: its command, such as `put color green`. */
   readonly text: string;
+  /** For a call: its id. */
+  readonly call?: number | undefined;
 }
 
 /** An interval in which a member had one role in one term. */

@@ -293,6 +293,7 @@ export function openPageRun(
     rows: () => countRunRows(recording),
     recording: () => recording,
     frame: () => frameBuilder.frame,
+    latestFrame: () => frameBuilder.latestFrame,
     drawnFrame: trace.drawnFrame,
     publishedFrame: trace.publisher.publishedFrame,
     timedFrame: trace.publisher.timedFrame,

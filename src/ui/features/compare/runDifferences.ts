@@ -40,10 +40,11 @@ export function firstDifference(left: RecordedRun, right: RecordedRun): number |
   return firstAction === Number.POSITIVE_INFINITY ? undefined : firstAction;
 }
 
-/** Infinity if the actions are equal. */
+/** Infinity if the actions are equal. The same command may have another id in each run. */
 function firstActionDifference(a: Timeline['events'], b: Timeline['events']): number {
   for (let i = 0; i < Math.max(a.length, b.length); i++)
-    if (!deepEqual(a[i], b[i])) return Math.min(...[a[i], b[i]].map((event) => event?.time ?? Number.POSITIVE_INFINITY));
+    if (!deepEqual({ ...a[i], call: 0 }, { ...b[i], call: 0 }))
+      return Math.min(...[a[i], b[i]].map((event) => event?.time ?? Number.POSITIVE_INFINITY));
   return Number.POSITIVE_INFINITY;
 }
 

@@ -21,6 +21,7 @@ export function freezeRun(run: Run, hasMarkup: boolean): Run {
     playhead: () => playhead,
     live: () => live,
     frame: () => frame,
+    latestFrame: () => frame,
     drawnFrame: () => frame,
     timedFrame: () => frame,
     publishedFrame: () => frame,

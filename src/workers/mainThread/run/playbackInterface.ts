@@ -84,6 +84,8 @@ export interface RunPlayback {
   live(): number;
   /** The frame at the playhead. Unchanged parts keep their object identity. */
   frame(): Frame;
+  /** The frame of the latest time that the playhead has reached, which is normally live. */
+  latestFrame(): Frame;
   /** The frame as the page draws it: at live, with the pending faults applied, but nothing that follows from them. */
   drawnFrame(): Frame;
   /** The drawn frame last published to subscribers. Text is rendered from it, so that it is stable between two publishes. */
