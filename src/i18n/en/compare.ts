@@ -12,8 +12,6 @@ export const compare = {
   hiddenDrill: 'A comparison would show the cause of the drill. Open the drill and finish it, or choose Reveal.',
   failed: 'One of the runs cannot be replayed.',
   /** Added to both timelines as a caption, which holds both languages. */
-  firstMark: { en: 'First difference', zh: '首个差异' },
-  outcomeMark: { en: 'First different outcome', zh: '首个不同的结果' },
   runDifference: { first: 'First difference', same: 'No difference' },
   outcomeDifference: { first: 'First different outcome', same: 'Same outcomes' },
   /** After the first difference. */

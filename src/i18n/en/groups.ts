@@ -67,6 +67,7 @@ export { stage } from './stage.ts';
 export { storeChart } from './storeChart.ts';
 export { storeDetails } from './storeDetails.ts';
 export { storeExercises } from './storeExercises.ts';
+export { timeline } from './timeline.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';
 export { txnForm } from './txnForm.ts';

@@ -11,8 +11,6 @@ export const compare: typeof english = {
   opening: '正在把两边重放到同一时刻',
   hiddenDrill: '对比会透露演练的故障原因。请先打开并完成演练，或点“揭晓”。',
   failed: '其中一条运行记录无法重放。',
-  firstMark: { en: 'First difference', zh: '首个差异' },
-  outcomeMark: { en: 'First different outcome', zh: '首个不同的结果' },
   runDifference: { first: '首个差异', same: '没有差异' },
   outcomeDifference: { first: '首个不同的结果', same: '结果相同' },
   sameState: '此刻角色、日志、链路和未完成的请求都相同',

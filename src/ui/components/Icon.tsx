@@ -8,6 +8,8 @@ const LINES = {
   previous: 'M10 3.5L5.5 8l4.5 4.5',
   next: 'M6 3.5L10.5 8L6 12.5',
   close: 'M4 4l8 8M12 4l-8 8',
+  minus: 'M3.5 8h9',
+  plus: 'M3.5 8h9M8 3.5v9',
   check: 'M3 8.4l3.4 3.4L13 4.6',
   send: 'M8 10V2.5M5 5l3-3l3 3M3 8.5v5h10v-5',
   download: 'M8 2.5V10M5 7l3 3l3-3M3 13.5h10',

@@ -30,7 +30,7 @@ import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSes
 import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { Changes } from '../../../src/ui/regions/changes/Changes.tsx';
 import { LazyPanel } from '../../../src/ui/regions/panels/LazyPanel.tsx';
-import { TimelineBar } from '../../../src/ui/regions/timeline/TimelineBar.tsx';
+import { Scrubber } from '../../../src/ui/regions/timeline/Scrubber.tsx';
 import { LazyView } from '../../../src/ui/regions/views/LazyView.tsx';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../src/ui/session/replaceRun.ts';
@@ -287,22 +287,25 @@ test.each([
   expect(await read()).not.toMatch(/data-(phases|tally)=/);
 });
 
-test.each(['timeline', 'events', 'history'] as const)('a question in the past hides what follows it (%s)', async (view) => {
-  const app = await openCluster();
-  const question = { ...ask(app), at: 1_999_000 };
-  annotate(app, { marks: [question, { type: 'caption', at: 3_000_000, text: 'The conclusion' }] });
-  runOf(app).seek(question.at);
-  app.arrangement.refresh();
-  const read = show(
-    app,
-    <AppProvider app={app}>
-      <PageDisclosure>{view === 'timeline' ? <TimelineBar /> : <LazyView view={view} />}</PageDisclosure>
-    </AppProvider>,
-  );
-  expect(await read()).not.toMatch(/put pet|The conclusion/);
-  app.pageState.getState().answer(question, 1);
-  expect(await read()).toContain('put pet');
-});
+test.each(['scrubber', 'timeline', 'events', 'history'] as const)(
+  'a question in the past hides what follows it (%s)',
+  async (view) => {
+    const app = await openCluster();
+    const question = { ...ask(app), at: 1_999_000 };
+    annotate(app, { marks: [question, { type: 'caption', at: 3_000_000, text: 'The conclusion' }] });
+    runOf(app).seek(question.at);
+    app.arrangement.refresh();
+    const read = show(
+      app,
+      <AppProvider app={app}>
+        <PageDisclosure>{view === 'scrubber' ? <Scrubber /> : <LazyView view={view} />}</PageDisclosure>
+      </AppProvider>,
+    );
+    expect(await read()).not.toMatch(/put pet|The conclusion/);
+    app.pageState.getState().answer(question, 1);
+    expect(await read()).toContain('put pet');
+  },
+);
 
 test('during an election, the timeline does not name the winner', async () => {
   const run = runOf(await openCluster());

@@ -23,7 +23,8 @@ import { useViolationTexts } from '../../regions/panels/invariants/useViolationT
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { LazyStore } from '../../regions/store/LazyStore.tsx';
-import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
+import { TimelineChart } from '../../regions/timeline/chart/TimelineChart.tsx';
+import { EventsA11y, MemberRolesA11y } from '../../regions/timeline/TimelineA11y.tsx';
 import { usePlaybackItems } from '../../regions/topbar/usePlaybackItems.tsx';
 import styles from './EmbedLayout.module.css';
 import { Area, Console } from './parts/areas.tsx';
@@ -50,7 +51,12 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
     log: <ReplicatedLog form={isPhone ? 'touch' : parts.includes('changes') ? 'compact' : undefined} />,
     needed: <QuorumStatus />,
     changes: <Changes />,
-    timeline: <TimelineBar />,
+    timeline: (
+      <TimelineChart form="block">
+        <MemberRolesA11y />
+        <EventsA11y />
+      </TimelineChart>
+    ),
   };
   return (
     <div className={styles.page} data-starting={isStarting}>

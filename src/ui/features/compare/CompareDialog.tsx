@@ -1,5 +1,5 @@
-/** Dialog that compares two runs side by side (stacked on a phone), with a shared playhead and their first difference marked. */
-import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
+/** Dialog that compares two runs, one above the other, with a shared playhead and time scale, and their first difference marked. */
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
@@ -7,9 +7,12 @@ import { Icon } from '../../components/Icon.tsx';
 import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { chartScaleOf } from '../../regions/timeline/chart/chartScale.ts';
+import type { SharedAxis } from '../../regions/timeline/chart/TimelineChart.tsx';
 import styles from './CompareDialog.module.css';
-import { ComparePane } from './ComparePane.tsx';
+import { ComparePane, type PanePart } from './ComparePane.tsx';
 import { OutcomeSummary } from './OutcomeSummary.tsx';
 import { RestoredSummary } from './RestoredSummary.tsx';
 import { type FrameDifferences, frameDifferences } from './runDifferences.ts';
@@ -20,12 +23,10 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const allMessages = useMessages();
   const messages = allMessages.compare;
   const { overlay } = useApp();
-  const comparison = useComparison(
-    pair,
-    sameActions === undefined ? messages.firstMark : messages.outcomeMark,
-    sameActions !== undefined,
-    violation,
-  );
+  const comparison = useComparison(pair, sameActions !== undefined, violation);
+  const axis = useSharedAxis(comparison);
+  const isPhone = useArrangement((shown) => shown.isPhone);
+  const [phonePart, setPhonePart] = useState<PanePart>('stage');
   const close = () => overlay.getState().close('compare');
   const dialog = useModal();
   const isOpen = typeof comparison === 'object';
@@ -47,17 +48,53 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
       {isOpen && violation !== undefined && <RestoredSummary comparison={comparison} violation={violation} />}
       <div className={styles.halves}>
         {isOpen &&
+          axis !== undefined &&
           comparison.playback.runs.map((run, i) => (
             <ComparePane
               key={i === 0 ? 'left' : 'right'}
               name={pair[i]?.name(allMessages) ?? ''}
               run={run}
               playback={comparison.playback}
+              axis={axis}
+              part={isPhone ? phonePart : undefined}
+              showsData={violation !== undefined}
             />
           ))}
       </div>
+      {isOpen && isPhone && <PartChoice chosen={phonePart} onChoose={setPhonePart} />}
     </dialog>
   );
+}
+
+function PartChoice({ chosen, onChoose }: { readonly chosen: PanePart; readonly onChoose: (part: PanePart) => void }) {
+  const { chrome, workbench } = useMessages();
+  return (
+    <fieldset className={styles.parts} aria-label={workbench.chooseView}>
+      {(['stage', 'timeline'] as const).map((part) => (
+        <Button
+          key={part}
+          kind={part === chosen ? 'primary' : undefined}
+          aria-pressed={part === chosen}
+          onClick={() => onChoose(part)}
+        >
+          {part === 'stage' ? chrome.tabs.stage : chrome.tabs.time}
+        </Button>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Undefined until the runs are replayed. */
+function useSharedAxis(comparison: Comparison | number | undefined): SharedAxis | undefined {
+  const messages = useMessages().compare;
+  return useMemo(() => {
+    if (typeof comparison !== 'object') return undefined;
+    const { playback, firstDifferenceAt: time, outcomes } = comparison;
+    const name = (outcomes === undefined ? messages.runDifference : messages.outcomeDifference).first;
+    const marker = time === undefined ? undefined : ({ time, kind: 'action', name } as const);
+    // Seeking to the same time repaints both panes.
+    return { scale: chartScaleOf(playback), end: playback.end, marker, onZoom: () => playback.seek(playback.now()) };
+  }, [comparison, messages]);
 }
 
 /** Handles the page's playback shortcuts that apply in a comparison: Space and the arrow keys. */

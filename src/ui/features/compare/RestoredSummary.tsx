@@ -1,4 +1,4 @@
-/** Above a comparison with the rules restored: the violation on the left, and what happens in its place on the right. */
+/** Above a comparison with the rules restored: the violation in the first run, and what happens in its place in the second. */
 import { formatViolation } from '../../../i18n/index.ts';
 import { invariantCaveatAt, latestViolation, type Violation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';

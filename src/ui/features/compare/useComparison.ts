@@ -1,7 +1,7 @@
 /**
  * Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference, or a violation.
  */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { outcomesOf, type Violation } from '../../../view/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { ComparedRun } from '../../core/stores/branches.ts';
@@ -41,12 +41,10 @@ function firstVisibleDifference(left: Run, right: Run, violation: Violation | un
 /** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
 export function useComparison(
   pair: readonly [ComparedRun, ComparedRun],
-  captionText: { readonly en: string; readonly zh: string },
   hasSameActions: boolean,
   violation: Violation | undefined,
 ): Comparison | number | undefined {
   const [comparison, setComparison] = useState<Comparison | number | undefined>(0);
-  const caption = useRef(captionText);
   useEffect(() => {
     const end = Math.max(...pair.map(({ run }) => run.end));
     const runs: Run[] = [];
@@ -79,9 +77,6 @@ export function useComparison(
       const outcomes = hasSameActions ? compareOutcomes(left, right) : undefined;
       const firstDifferenceAt =
         outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
-      const marks =
-        firstDifferenceAt === undefined ? [] : [{ type: 'caption' as const, at: firstDifferenceAt, text: caption.current }];
-      for (const run of runs) run.setAnnotations({ title: '', marks });
       // Either run may have stopped at its row budget.
       const reached = Math.min(left.live(), right.live());
       const playback = createSyncedPlayback([left, right], reached, Math.min(reached, violation?.time ?? firstDifferenceAt ?? end));

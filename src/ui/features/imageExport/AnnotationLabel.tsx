@@ -3,19 +3,19 @@
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './ExportLayout.module.css';
-import { TRAILING_MARGIN } from './timelineExcerpt.ts';
 
 /** Maximum characters of the label when the image also shows the full text. */
 const MAX_BRIEF_LENGTH = 48;
 
-export function AnnotationLabel({ brief }: { readonly brief: boolean }) {
+/** @param trailingMargin the fraction of the timeline's width that lies after the playhead */
+export function AnnotationLabel({ brief, trailingMargin }: { readonly brief: boolean; readonly trailingMargin: number }) {
   const language = useLanguage();
   const texts = useArrangement(({ notes }) => notes).map(({ text }) => localize(language, text));
   if (texts.length === 0) return undefined;
   const text = texts.join('\n');
   return (
     // The cast is needed because the type lacks custom properties.
-    <p className={styles.timelineNote} style={{ '--after': TRAILING_MARGIN } as React.CSSProperties}>
+    <p className={styles.timelineNote} style={{ '--after': trailingMargin } as React.CSSProperties}>
       {brief ? abbreviate(text) : text}
     </p>
   );

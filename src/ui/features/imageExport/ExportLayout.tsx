@@ -4,6 +4,7 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { Frame, IndexRange } from '../../../view/index.ts';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { isViewShown } from '../../core/arrangement/arrange.ts';
 import { useArrangement, usePageState, useRun } from '../../core/hooks.ts';
 import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -14,13 +15,14 @@ import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { LazyStore } from '../../regions/store/LazyStore.tsx';
-import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
+import { TimelineChart } from '../../regions/timeline/chart/TimelineChart.tsx';
+import { Scrubber } from '../../regions/timeline/Scrubber.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
 import { LOG_WIDTHS, logWidth } from './logRange.ts';
 import { StopCaption } from './StopCaption.tsx';
 import { StopLayout } from './StopLayout.tsx';
-import { timelineExcerpt } from './timelineExcerpt.ts';
+import { TRAILING_MARGIN, timelineExcerpt } from './timelineExcerpt.ts';
 
 export const IMAGE_LAYOUTS = ['stop', 'whole', 'stage', 'log', 'store', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
@@ -62,7 +64,8 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
   const hasAnnotation = useArrangement(({ notes }) => notes).length > 0 || stop !== undefined;
   const drawn = useDrawn();
   const isAboutTimeline = useArrangement(({ subject }) => subject?.region === 'timeline');
-  const hasTimeline = isAboutTimeline || drawn.timeline;
+  const hasChart = useArrangement((shown) => isViewShown(shown, 'timeline')) || isAboutTimeline || layout === 'timeline';
+  const hasTimeline = hasChart || drawn.timeline;
   const switches = run.scenario.unsafe ?? [];
   return (
     <div
@@ -76,7 +79,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
         <div className={styles.left}>
           {headline}
           <StopLayout size={VIEWPORT_SIZES.stop} />
-          {isAboutTimeline && <TimelineBar excerpt={excerpt} />}
+          {isAboutTimeline && <TimelineChart form="block" />}
         </div>
       )}
       {layout === 'whole' && (
@@ -116,8 +119,8 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
       )}
       {((layout === 'whole' && hasTimeline) || layout === 'timeline') && (
         <div className={styles.time}>
-          <AnnotationLabel brief={layout === 'whole'} />
-          <TimelineBar excerpt={excerpt} />
+          <AnnotationLabel brief={layout === 'whole'} trailingMargin={hasChart ? 0 : TRAILING_MARGIN} />
+          {hasChart ? <TimelineChart form="block" /> : <Scrubber excerpt={excerpt} />}
         </div>
       )}
     </div>

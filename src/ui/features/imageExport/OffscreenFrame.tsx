@@ -99,6 +99,8 @@ export function OffscreenFrame({ run, shown, layout, range, theme, language, onC
     app.pageState.setState({ followedKey, lessonView, lessonStop, showsProgress });
     if (layout === 'stop' && isViewShown(page.arrangement.getState(), 'store'))
       app.arrangement.dispatch({ type: 'set', view: 'store' });
+    if (layout === 'whole' && isViewShown(page.arrangement.getState(), 'timeline'))
+      app.arrangement.dispatch({ type: 'set', view: 'timeline' });
     if (showsProgress) copyProgressMarkers(page, app, run);
     if (layout === 'store') copyStoreChoices(page, app);
     applyLanguage(root, language);

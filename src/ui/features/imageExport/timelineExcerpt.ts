@@ -1,4 +1,4 @@
-/** Chooses the part of the timeline that an exported image shows: the recent events that led up to the playhead. */
+/** Chooses the part of the scrubber that an exported image shows: the recent events that led up to the playhead. */
 import type { Timeline, TimelineEvent } from '../../../view/index.ts';
 import type { Span } from '../../regions/timeline/geometry.ts';
 

@@ -49,6 +49,7 @@ const FlightLabels = lazyComponent(() => import('./flightLabels/FlightLabels.tsx
 export const Stage = memo(function Stage({
   hasMiniLogs = false,
   hasRevisions = false,
+  hasRolesOnly = false,
   animatesResize = false,
 }: Partial<StageOptions>) {
   const element = useRef<HTMLElement>(null);
@@ -65,6 +66,7 @@ export const Stage = memo(function Stage({
         <Cluster
           box={box}
           animatesResize={animatesResize}
+          hasRolesOnly={hasRolesOnly}
           hasMiniLogs={hasMiniLogs && drawn.log === true}
           hasRevisions={hasRevisions && drawn.storeDetails === true}
         />

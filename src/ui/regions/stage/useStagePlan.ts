@@ -28,6 +28,8 @@ export interface StageOptions {
   readonly hasMiniLogs: boolean;
   /** The Store is beside it, so members show their revision instead of their term. */
   readonly hasRevisions: boolean;
+  /** Neither clients nor values are drawn, and members take their room. */
+  readonly hasRolesOnly: boolean;
   /** Its box changes from stop to stop, so members move to their new positions gradually. */
   readonly animatesResize: boolean;
 }
@@ -58,7 +60,7 @@ function withListBelow(request: RingRequest, listHeight: number): RingRequest {
   return listHeight === 0 || request.box.height - listHeight < MIN_HEIGHT_ABOVE_LIST ? request : { ...request, listHeight };
 }
 
-function useRingRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions): RingRequest {
+function useRingRequest(box: Box, { hasMiniLogs, hasRevisions, hasRolesOnly }: StageOptions): RingRequest {
   const { tokens } = useApp();
   const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
   const { seats: ordinals, side } = useFrame(
@@ -80,10 +82,25 @@ function useRingRequest(box: Box, { hasMiniLogs, hasRevisions }: StageOptions): 
     const hasRoomForClients = (layout: StageLayout) => namedClientsAtStops(run).every((members) => hasRoomAt(members, layout));
     const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
     const listWidth = wantsList && box.width > 1.5 * box.height ? sideWidth(box, font) : 0;
-    const ring = { ordinals, side, box, base, charWidth: font.charWidth, hasMiniLogs, hasRevisions, mayEnlarge };
+    const ring = { ordinals, side, box, base, charWidth: font.charWidth, hasMiniLogs, hasRevisions, hasRolesOnly, mayEnlarge };
     const request = { ...ring, hasValues, down, listWidth, listHeight: 0 };
     return wantsList && listWidth === 0 ? withListBelow(request, listHeight(box.height, clients, font)) : request;
-  }, [ordinals, side, box, base, font, hasMiniLogs, hasRevisions, hasValues, down, isEnlarged, run, wantsList, clients]);
+  }, [
+    ordinals,
+    side,
+    box,
+    base,
+    font,
+    hasMiniLogs,
+    hasRevisions,
+    hasRolesOnly,
+    hasValues,
+    down,
+    isEnlarged,
+    run,
+    wantsList,
+    clients,
+  ]);
 }
 
 /** The height of a list for the cards that must be shown, or 0 if they have room in this plan. */

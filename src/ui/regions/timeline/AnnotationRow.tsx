@@ -1,4 +1,4 @@
-/** The row of annotations above the timeline's lanes. A click seeks to an annotation, and a drag moves it in time. */
+/** The annotations above the timeline chart or on the scrubber. A click seeks to one, and a drag moves it in time. */
 
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';

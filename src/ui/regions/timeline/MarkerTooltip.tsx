@@ -2,7 +2,7 @@
 import { usePopups } from '../../components/popups/usePopups.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import type { PlacedMarker } from './markerLayout.ts';
-import styles from './TimelineBar.module.css';
+import styles from './Scrubber.module.css';
 
 /** The tooltip lists this many markers on each side of the one that is pointed at. */
 const MAX_NEIGHBOURS = 3;

@@ -5,7 +5,7 @@ import type { TimeRange } from '../../../view/index.ts';
 export type Span = TimeRange;
 
 export interface Plot extends Span {
-  /** Left and right end of the lanes. */
+  /** Left and right end of the span. */
   readonly left: number;
   readonly right: number;
 }
@@ -53,22 +53,38 @@ export function timeOf(plot: Plot, x: number): number {
   return plot.from + ((x - plot.left) / (plot.right - plot.left)) * (plot.to - plot.from);
 }
 
+const MINUTE = 60_000_000;
 const STEPS = [
-  1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000, 20_000_000,
-  30_000_000, 60_000_000,
+  1_000,
+  2_000,
+  5_000,
+  10_000,
+  20_000,
+  50_000,
+  100_000,
+  200_000,
+  500_000,
+  1_000_000,
+  2_000_000,
+  5_000_000,
+  10_000_000,
+  20_000_000,
+  30_000_000,
+  ...[1, 2, 5, 10, 20, 30, 60, 120, 240, 480].map((minutes) => minutes * MINUTE),
 ];
 
 /** Round times for the axis, at least `gap` px apart, with the step between them. */
 export function ticksOf(plot: Plot, gap: number): { readonly times: readonly number[]; readonly step: number } {
   const perPixel = (plot.to - plot.from) / (plot.right - plot.left);
-  const step = STEPS.find((candidate) => candidate >= gap * perPixel) ?? 60_000_000;
+  const step = STEPS.find((candidate) => candidate >= gap * perPixel) ?? 24 * 60 * MINUTE;
   const times: number[] = [];
   for (let time = Math.ceil(plot.from / step) * step; time <= plot.to; time += step) times.push(time);
   return { times, step };
 }
 
-/** Formats a tick in seconds with as many decimals as `step` needs: "12 s", "12.25 s". */
+/** Formats a tick with as many decimals as `step` needs: "2 min", "12 s", "12.25 s". */
 export function tickText(time: number, step: number): string {
+  if (step >= MINUTE) return `${time / MINUTE} min`;
   return `${(time / 1_000_000).toFixed(decimalsFor(step))} s`;
 }
 

@@ -33,8 +33,6 @@ export interface LabelRow {
   readonly right: number;
   /** The pins of annotations, which cover parts of the row. */
   readonly pins: readonly Extent[];
-  /** Whether commands before the newest may have labels. */
-  readonly labelsOlderCommands: boolean;
   readonly measure: (text: string, marker: Marker) => number;
 }
 
@@ -69,7 +67,7 @@ export function layoutMarkers(markers: readonly Marker[], plot: Plot, row: Label
 
   const labels: Label[] = [];
   for (const marker of drawn) {
-    if (isOlderCommand(marker) && !(row.labelsOlderCommands && newestCommand?.label !== undefined)) break;
+    if (isOlderCommand(marker)) break;
     const isRepeated = drawn.some((other) => other.label?.text === marker.name && areTogether(other, marker));
     if (marker.isCovered || isRepeated) continue;
     for (const label of candidateLabels(marker, row)) {

@@ -5,7 +5,7 @@ import { PIN_WIDTH, xOf } from './geometry.ts';
 import { clearOfPlayhead, layoutMarkers, type MarkerLayout, PLAYHEAD_RADIUS, placeTime } from './markerLayout.ts';
 import { type Marker, visibleMarkers } from './markers.ts';
 import { labelFont, timeFont } from './paintMarkers.ts';
-import type { Context2D, MarkerRow, TimelineView } from './timelineView.ts';
+import type { Context2D, MarkerRow, ScrubberView } from './scrubberView.ts';
 
 /** The width cache is cleared when it exceeds this many entries. */
 const MAX_CACHED_WIDTHS = 2000;
@@ -13,7 +13,7 @@ const MAX_CACHED_WIDTHS = 2000;
 type Measurer = Pick<Context2D, 'font' | 'measureText'>;
 
 /** Returns a function that gives the row for one paint. */
-export function createMarkerRow(tokens: Tokens): (ctx: Measurer, view: TimelineView) => MarkerRow {
+export function createMarkerRow(tokens: Tokens): (ctx: Measurer, view: ScrubberView) => MarkerRow {
   const cachedLayout = createLatestCache<MarkerLayout>();
   const widths = new Map<string, number>();
 
@@ -29,17 +29,16 @@ export function createMarkerRow(tokens: Tokens): (ctx: Measurer, view: TimelineV
   }
 
   return (ctx, view) => {
-    const { form, plot, width, messages, timeline, wholeTimeline, violations } = view;
+    const { plot, width, messages, timeline, wholeTimeline, violations } = view;
     const pins = view.pins.map((time) => ({ left: xOf(plot, time), right: xOf(plot, time) + PIN_WIDTH }));
     // While the future is withheld, each paint has a new prefix of the timeline, which its lengths identify.
     const content = [wholeTimeline, timeline.events.length, timeline.bands.length, timeline.segments.length, ...violations];
-    const room = [form, width, plot.from, plot.to, plot.right, ...view.pins];
+    const room = [width, plot.from, plot.to, plot.right, ...view.pins];
     const { all, drawn } = cachedLayout([messages, tokens.version(), ...content, ...room], () => {
       // The playhead usually rests at live time, where it must hide no label.
       const right = Math.min(width, xOf(plot, wholeTimeline.live) - PLAYHEAD_RADIUS);
       const measure = (text: string, marker: Marker) => widthOf(ctx, labelFont(tokens, marker), text);
-      const row = form === 'lanes' ? undefined : { right, pins, measure, labelsOlderCommands: form !== 'scrubber' };
-      return layoutMarkers(visibleMarkers(messages, timeline, violations, plot), plot, row);
+      return layoutMarkers(visibleMarkers(messages, timeline, violations, plot), plot, { right, pins, measure });
     });
     const head = xOf(plot, view.playhead);
     const timeWidth = view.timeText.length * widthOf(ctx, timeFont(tokens), '0'); // the font is monospaced

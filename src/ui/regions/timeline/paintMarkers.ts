@@ -1,9 +1,9 @@
-/** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
+/** Paints the scrubber's label row: the markers of terms and user actions, and the playhead with its time. */
 
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import type { Extent, PlacedMarker } from './markerLayout.ts';
 import type { Marker } from './markers.ts';
-import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
+import type { Context2D, ScrubberView, Strip } from './scrubberView.ts';
 
 /** The labels end here, above the scrubber's strip of terms, px. */
 export const LABELS_BOTTOM = 20;
@@ -15,7 +15,7 @@ export function drawMarkers(
   ctx: Context2D,
   markers: readonly PlacedMarker[],
   playhead: number,
-  lanes: Lanes,
+  strip: Strip,
   tokens: Tokens,
 ): void {
   for (const marker of markers.toReversed()) {
@@ -27,8 +27,8 @@ export function drawMarkers(
     ctx.strokeStyle = isDot(marker) ? tokens.text('--text-3') : colour;
     ctx.lineWidth = LINE_WIDTHS[kind];
     ctx.beginPath();
-    ctx.moveTo(x, isCovered ? lanes.top : top);
-    ctx.lineTo(x, lanes.bottom);
+    ctx.moveTo(x, isCovered ? strip.top : top);
+    ctx.lineTo(x, strip.bottom);
     ctx.stroke();
     if (isCovered) continue;
     if (label !== undefined) {
@@ -78,15 +78,14 @@ function drawWarningSign(ctx: Context2D, x: number, tokens: Tokens): void {
   ctx.fillRect(x - 1, 18, 2, 2);
 }
 
-export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, time: Extent): void {
+export function drawPlayhead(ctx: Context2D, view: ScrubberView, strip: Strip, x: number, tokens: Tokens, time: Extent): void {
   const textColor = tokens.text('--text');
   ctx.strokeStyle = ctx.fillStyle = textColor;
   ctx.lineWidth = 2;
   ctx.beginPath();
-  ctx.moveTo(x, view.form === 'lanes' ? lanes.top : 8);
-  ctx.lineTo(x, lanes.bottom + 4);
+  ctx.moveTo(x, 8);
+  ctx.lineTo(x, strip.bottom + 4);
   ctx.stroke();
-  if (view.form === 'lanes') return;
   ctx.beginPath();
   ctx.moveTo(x - 7, 5);
   ctx.lineTo(x + 7, 5);

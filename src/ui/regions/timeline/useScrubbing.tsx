@@ -14,42 +14,47 @@ const SECOND = 1_000_000;
 const MOUSE_RADIUS = 4;
 const TOUCH_RADIUS = 12;
 
+/** Just before an event, so that play shows it again; the time of a violation itself, which the panel then shows. */
+export function seekTimeOf({ time, kind }: { readonly time: number; readonly kind: string }): number {
+  return kind === 'violation' ? time : Math.max(0, time - 1);
+}
+
 /** @param labelsHeight the height of the row of labels, px */
 export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: RefObject<Plot>, labelsHeight: number) {
   const { scheduler } = useApp();
   const run = useRun();
-  const markers = useRef<MarkerLayout>({ all: [], drawn: [] });
+  const markers = useRef<() => MarkerLayout>(() => ({ all: [], drawn: [] }));
   const [pointed, setPointed] = useState<PointedMarker>();
   const closeTooltip = () => setPointed(undefined);
   const seek = (time: number) => movePlayhead(run, scheduler, time);
-
-  /** Seeks to just before an event, so that play shows it again; to a violation itself, which the panel then shows. */
-  function seekBefore({ time, kind }: { readonly time: number; readonly kind: string }): void {
-    seek(kind === 'violation' ? time : Math.max(0, time - 1));
-  }
 
   function pointAt(marker: PlacedMarker | undefined): void {
     const anchor = canvas.current;
     if (marker === undefined || anchor === null) closeTooltip();
     else if (pointed === undefined || !isSame(marker, pointed.marker)) {
       const { left, top, height } = anchor.getBoundingClientRect();
-      const group = markers.current.all.filter((other) => areTogether(other, marker));
+      const group = markers.current().all.filter((other) => areTogether(other, marker));
       setPointed({ marker, group, anchor, area: new DOMRect(left + marker.x, top, 0, height) });
     }
   }
 
-  /** Closes the tooltip once one of its markers has moved away, or is no longer disclosed. */
-  function onPaint(painted: MarkerLayout): void {
-    const hasChanged = painted.all !== markers.current.all;
+  /**
+   * Closes the tooltip once one of its markers has moved away, or is no longer disclosed.
+   *
+   * @param painted is called only when the markers are needed
+   */
+  function onPaint(painted: () => MarkerLayout): void {
     markers.current = painted;
-    if (hasChanged && pointed?.group.some((named) => !painted.all.some((marker) => isSame(marker, named)))) closeTooltip();
+    if (pointed === undefined) return;
+    const { all } = painted();
+    if (pointed.group.some((named) => !all.some((marker) => isSame(marker, named)))) closeTooltip();
   }
 
   /** This measures the canvas, so the moves of a drag must not call it. */
   function hitTest({ clientX, clientY, pointerType, currentTarget }: PointerEvent) {
     const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
     const radius = pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return { left, radius, marker: markerAt(markers.current.drawn, clientX - left, clientY - top < labelsHeight, radius) };
+    return { left, radius, marker: markerAt(markers.current().drawn, clientX - left, clientY - top < labelsHeight, radius) };
   }
 
   function onPointerDown(event: PointerEvent): void {
@@ -61,8 +66,7 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
       onStart() {
         // A finger cannot hover, so its press names the marker.
         pointAt(event.pointerType === 'touch' ? marker : undefined);
-        if (marker === undefined) seek(timeAt(event));
-        else seekBefore(marker);
+        seek(marker === undefined ? timeAt(event) : seekTimeOf(marker));
       },
       onMove(move) {
         closeTooltip();
@@ -83,7 +87,7 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
 
   function onKeyDown(event: KeyboardEvent): void {
     const playhead = run.playhead();
-    const { all } = markers.current;
+    const { all } = markers.current();
     const marker = {
       ArrowUp: all.find(({ time }) => time > playhead),
       ArrowDown: all.findLast(({ time }) => time < playhead),
@@ -100,7 +104,6 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
     props: { onPointerDown, onPointerMove, onPointerLeave, onKeyDown, onBlur: closeTooltip, 'data-over': over },
     tooltip: pointed && <MarkerTooltip {...pointed} onClose={closeTooltip} />,
     onPaint,
-    seekBefore,
   };
 }
 

@@ -3,7 +3,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { phoneTimeView, TIME_VIEWS } from '../../core/views/viewIds.ts';
 import { ViewChoice } from '../panels/PhoneTabs.tsx';
-import { TimelineBar } from '../timeline/TimelineBar.tsx';
 import { LazyView } from './LazyView.tsx';
 
 export function PhoneTimeTab() {
@@ -18,7 +17,7 @@ export function PhoneTimeTab() {
       chosen={shown}
       onChoose={(region) => dispatch({ type: 'showRegion', region })}
     >
-      {shown === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={shown} />}
+      <LazyView view={shown} />
     </ViewChoice>
   );
 }

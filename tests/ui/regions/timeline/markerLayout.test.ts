@@ -22,7 +22,7 @@ const measure = (text: string) => 7 * text.length;
 const marker = (time: number, kind: Marker['kind'], name: string): Marker => ({ time, kind, name });
 const pinAt = (left: number) => ({ left, right: left + 24 });
 const layout = (markers: readonly Marker[], row: Partial<LabelRow> = {}) =>
-  layoutMarkers(markers, PLOT, { right: PLOT.right, pins: [], labelsOlderCommands: false, measure, ...row });
+  layoutMarkers(markers, PLOT, { right: PLOT.right, pins: [], measure, ...row });
 const labelsOf = (...args: Parameters<typeof layout>) => layout(...args).all.flatMap(({ label }) => label?.text ?? []);
 
 test('a label is whole, stands at its own marker, and overlaps nothing, wherever the playhead is', () => {
@@ -35,7 +35,7 @@ test('a label is whole, stands at its own marker, and overlaps nothing, wherever
   const property = fc.property(markers, position, position.map(pinAt), (unsorted, head, pin) => {
     const { drawn } = layout(
       unsorted.toSorted((a, b) => a.time - b.time),
-      { pins: [pin], labelsOlderCommands: true },
+      { pins: [pin] },
     );
     const time = placeTime(head, 40, PLOT, [pin], drawn);
     const shown = clearOfPlayhead(drawn, head, time);
@@ -58,8 +58,7 @@ test('faults and terms come first, then the newest command', () => {
   const example = marker(100, 'command', 'put a 1');
   const commands = [example, marker(470, 'command', 'put b 2'), marker(498, 'command', 'put c 3'), marker(500, 'command', 'get c')];
   expect(labelsOf(commands)).toEqual(['get c']);
-  expect(labelsOf(commands, { labelsOlderCommands: true })).toEqual(['put a 1', 'get c']);
-  expect(labelsOf([...commands, marker(505, 'fault', 'crash n1')], { labelsOlderCommands: true })).toEqual(['crash n1']);
+  expect(labelsOf([...commands, marker(505, 'fault', 'crash n1')])).toEqual(['crash n1']);
   expect(labelsOf([marker(0, 'term', 'term 2: leader n1'), example])).toEqual(['term 2: leader n1']);
 });
 
@@ -105,7 +104,7 @@ test.each([true, false])('a move of the playhead places and measures nothing (fu
   const ctx = { font: '', measureText: vi.fn((text: string) => ({ width: measure(text) }) as TextMetrics) };
   const markersAt = (playhead: number) => {
     const timeline = future ? wholeTimeline : timelineUntil(wholeTimeline, playhead);
-    const room = { form: 'scrubber', plot: { ...PLOT, to: 5e6 }, width: 512, height: 27, pins: [], names: [] } as const;
+    const room = { plot: { ...PLOT, to: 5e6 }, width: 512, height: 27, pins: [] } as const;
     return rowOf(ctx, { ...room, messages: ENGLISH, wholeTimeline, timeline, violations: [], playhead, timeText: `${playhead}` })
       .all;
   };

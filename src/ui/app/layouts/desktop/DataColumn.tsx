@@ -6,8 +6,7 @@ import { useApp } from '../../../core/appContext.tsx';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useHasChallenge } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
-import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
-import { SharedTimelineScale } from '../../../regions/timeline/timelineScale.tsx';
+import { Scrubber } from '../../../regions/timeline/Scrubber.tsx';
 import { Area, Console } from '../parts/areas.tsx';
 import styles from './DataColumn.module.css';
 import { Sidebar } from './Sidebar.tsx';
@@ -19,17 +18,15 @@ export const DataColumn = memo(function DataColumn() {
   // A stop gives the Store the width that its keys need.
   const isResizable = layout.grid === 'columns' && (drawn.quickActions || !isStoreColumn(layout.column));
   return (
-    <SharedTimelineScale>
-      <div className={styles.column}>
-        {isResizable && <ResizeHandle region="column" side="left" />}
-        <div className={styles.regions}>
-          <ErrorBoundary>{layout.column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
-          <ConsoleArea />
-        </div>
-        {/* The annotations move from the scrubber to the lanes while those are visible. */}
-        <ErrorBoundary>{(drawn.timeline || hasLanes) && <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />}</ErrorBoundary>
+    <div className={styles.column}>
+      {isResizable && <ResizeHandle region="column" side="left" />}
+      <div className={styles.regions}>
+        <ErrorBoundary>{layout.column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
+        <ConsoleArea />
       </div>
-    </SharedTimelineScale>
+      {/* The annotations move from the scrubber to the lanes while those are visible. */}
+      <ErrorBoundary>{(drawn.timeline || hasLanes) && <Scrubber hidesAnnotations={hasLanes} />}</ErrorBoundary>
+    </div>
   );
 });
 

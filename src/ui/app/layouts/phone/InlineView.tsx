@@ -13,7 +13,6 @@ import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { WatchAndLeaseCards } from '../../../regions/stage/clients/ClientList.tsx';
 import { StageFooter } from '../../../regions/stage/StageFooter.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
-import { TimelineBar } from '../../../regions/timeline/TimelineBar.tsx';
 import { LazyView } from '../../../regions/views/LazyView.tsx';
 import { Area, Console } from '../parts/areas.tsx';
 import styles from './PhonePicture.module.css';
@@ -60,7 +59,7 @@ function contentOf(view: InlineViewId): ReactNode {
   if (view === 'quorumCard') return <QuorumStatus />;
   if (view === 'console') return <Console form="touch" />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
-  return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
+  return <LazyView view={view} />;
 }
 
 /** The log is below the Store while a step speaks of both. */

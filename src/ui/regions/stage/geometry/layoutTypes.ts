@@ -11,9 +11,9 @@ export interface MemberPosition {
 /**
  * The places around a member: its role on top, and its value below. `full` has a mini log below that, `narrow` is narrower and has
  * smaller type, `tight` is narrower still and has a single line for the role, `tiny` shortens both, `role` has no value,
- * and `none` has only the crown.
+ * `wideRole` is the same with room for a term beside the role, and `none` has only the crown.
  */
-export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'tiny' | 'role' | 'none';
+export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'tiny' | 'wideRole' | 'role' | 'none';
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {

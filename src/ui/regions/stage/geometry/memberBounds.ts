@@ -34,6 +34,7 @@ const WIDTHS: Readonly<Record<LabelDetail, readonly [role: number, value: number
   narrow: [8.2, 8.2],
   tight: [7.5, 6.6],
   tiny: [5.4, 5.8],
+  wideRole: [10, 0],
   role: [7.2, 0],
   none: [0, 0],
 };
@@ -45,7 +46,7 @@ export function roleLineHeight({ smallFontSize }: MemberSizes): number {
 }
 
 export function hasOneRoleLine({ detail }: MemberSizes): boolean {
-  return detail === 'tight' || detail === 'tiny' || detail === 'role';
+  return detail === 'tight' || detail === 'tiny' || detail === 'wideRole' || detail === 'role';
 }
 
 /**

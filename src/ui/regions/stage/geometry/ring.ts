@@ -49,6 +49,13 @@ const STEPS_WITH_REVISIONS: readonly Step[] = [
   ['none', 34, MIN_TERM_RADIUS],
   ['role', 20, 9],
 ];
+/** Without values and cards, a member holds its term, or else has room for it beside its role. */
+const STEPS_WITH_ROLES_ONLY: readonly Step[] = [
+  ['wideRole', Number.POSITIVE_INFINITY, MIN_TERM_RADIUS],
+  ['wideRole', 22, 10],
+  ['role', 30, 10],
+  ['none', 34, 19],
+];
 const MIN_RADIUS = 9;
 /** Up to five members lose their labels rather than get smaller than this. */
 const MIN_LABELLED_RADIUS = 13;
@@ -89,6 +96,8 @@ export interface RingOptions {
   readonly hasMiniLogs?: boolean;
   /** Every member needs room for its revision. */
   readonly hasRevisions?: boolean;
+  /** Members need room only for their roles and terms. */
+  readonly hasRolesOnly?: boolean;
   /** The clients are listed elsewhere. */
   readonly hasClientList?: boolean;
   /** Neighbours that get a wider gap to the others, and the test that it is wide enough. */
@@ -97,10 +106,10 @@ export interface RingOptions {
 
 /** See `layoutStage`. */
 export function fitRing(ordinals: readonly number[], box: Box, base: number, options: RingOptions = {}): RingLayout {
-  const { hasMiniLogs, hasRevisions, hasClientList, apart } = options;
+  const { hasRevisions, hasClientList, apart } = options;
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  const steps = hasRevisions ? STEPS_WITH_REVISIONS : STEPS.slice(hasMiniLogs && scale === 1 ? 0 : 1);
+  const steps = stepsFor(options, scale);
   const least = ordinals.length <= 5 && !hasRevisions ? MIN_LABELLED_RADIUS : 0;
   const shapes = apart ? WALL_GAPS.map((gap) => pointsAround(ordinals, apart.members, gap)) : [ringPoints(ordinals.length)];
   const ringsOf = (sizes: MemberSizes, hasCardRoom: boolean) =>
@@ -121,6 +130,11 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number, opt
     const ring = rings.find((each) => radius <= MIN_RADIUS || (linksAreClear(each) && (apart?.isEnough(each) ?? true)));
     if (ring !== undefined) return ring;
   }
+}
+
+function stepsFor({ hasMiniLogs, hasRevisions, hasRolesOnly }: RingOptions, scale: number): readonly Step[] {
+  if (hasRolesOnly) return STEPS_WITH_ROLES_ONLY;
+  return hasRevisions ? STEPS_WITH_REVISIONS : STEPS.slice(hasMiniLogs && scale === 1 ? 0 : 1);
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };

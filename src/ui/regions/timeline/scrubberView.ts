@@ -1,4 +1,4 @@
-/** The input of one paint of the timeline. */
+/** The input of one paint of the scrubber. */
 
 import type { Messages } from '../../../i18n/index.ts';
 import type { Timeline } from '../../../view/index.ts';
@@ -7,27 +7,19 @@ import type { Plot } from './geometry.ts';
 import type { Extent, MarkerLayout } from './markerLayout.ts';
 import type { Marker } from './markers.ts';
 
-/**
- * `full`: labels, lanes and axis. `tall`: the same with a list of events, for a phone. `scrubber`: the labels over a strip of term
- * bands. `lanes`: the axis and the lanes, to stand above a scrubber.
- */
-export type TimelineForm = 'full' | 'tall' | 'scrubber' | 'lanes';
-
 /** The markers as they are painted with the playhead. */
 export interface MarkerRow extends MarkerLayout {
   /** The place of the playhead's time. */
   readonly time: Extent;
 }
 
-export interface TimelineView {
-  readonly form: TimelineForm;
+export interface ScrubberView {
   /** The times of annotation pins, which cover part of the label row. */
   readonly pins: readonly number[];
   readonly wholeTimeline: Timeline;
   /** The part of it that is disclosed. */
   readonly timeline: Timeline;
   readonly violations: readonly Marker[];
-  readonly names: readonly string[];
   readonly playhead: number;
   /** The playhead's label. */
   readonly timeText: string;
@@ -38,10 +30,10 @@ export interface TimelineView {
   readonly messages: Messages;
 }
 
-export interface Lanes {
+/** The strip of term bands below the labels. */
+export interface Strip {
   readonly top: number;
   readonly bottom: number;
-  readonly pitch: number;
 }
 
 export type Context2D = CanvasRenderingContext2D;

@@ -1,0 +1,54 @@
+/** Words the parts of a run's summary, for the chart and for screen readers. Of several forms, the longest comes first. */
+import { truncate } from '../../../../base/index.ts';
+import type { Messages } from '../../../../i18n/index.ts';
+import type { LinkSpan, RequestSummary, StateSpan } from '../../../../view/index.ts';
+import { roundedDuration } from './figure.ts';
+
+type Texts = Messages['timeline'];
+
+const MAX_COMMAND_LENGTH = 28;
+
+/** @param firstTerm differs from the span's own where the span stands for several campaigns in a row */
+export function stateForms(texts: Texts, { state, term, from, to }: StateSpan, firstTerm = term): readonly string[] {
+  const name = texts.states[state];
+  if (state === 'removed') return [name];
+  if (state === 'stopped' || state === 'paused' || state === 'blocked')
+    return [texts.detailed(name, roundedDuration(to - from)), name];
+  const terms = texts.terms(firstTerm, term);
+  if (state === 'follower') return [texts.detailed(name, terms), terms];
+  return [texts.detailed(name, terms), texts.detailed(name, texts.shortTerms(firstTerm, term)), name];
+}
+
+export function linkForms(texts: Texts, { condition, from, to }: LinkSpan): readonly string[] {
+  const name = 'peer' in condition ? texts.links[condition.type](`n${condition.peer}`) : texts.links[condition.type];
+  const forms = [texts.detailed(name, roundedDuration(to - from)), name];
+  return condition.type === 'cutOff' ? forms : [...forms, texts.links.short];
+}
+
+export function hasFailed({ outcome }: RequestSummary): boolean {
+  return outcome === 'failed' || outcome === 'timedOut';
+}
+
+/** Always three forms: with the member of a failed request, with the command's arguments, and without them. */
+export function requestForms(texts: Texts, request: RequestSummary): readonly string[] {
+  const { text, outcome, effect, member } = request;
+  const ending = effect === undefined ? texts.outcomes[outcome] : texts.detailed(texts.outcomes[outcome], texts.effects[effect]);
+  const [withoutFlags = text] = text.split(' --');
+  const command = truncate(withoutFlags, MAX_COMMAND_LENGTH);
+  const [name = command] = command.split(' ');
+  const longest = hasFailed(request) && member > 0 ? texts.via(command, `n${member}`) : command;
+  return [longest, command, name].map((each) => texts.named(each, ending));
+}
+
+/** Always three forms, for requests that have all failed or all not. */
+export function requestGroupForms(texts: Texts, requests: readonly RequestSummary[]): readonly string[] {
+  const counts = new Map<string, number>();
+  const count = (name: string) => counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const { outcome } of requests) count(texts.outcomes[outcome]);
+  const listOf = () => [...counts].map(([name, each]) => texts.outcomeCount(each, name)).reduce((a, b) => texts.detailed(a, b));
+  const all = texts.requestCount(requests.length);
+  const mixed = requests.some(hasFailed) ? texts.outcomeCount(requests.length, texts.notOk) : all;
+  const short = counts.size === 1 ? listOf() : mixed;
+  for (const { effect } of requests) if (effect === 'lost') count(texts.effects.lost);
+  return [texts.named(all, listOf()), listOf(), short];
+}
