@@ -92,9 +92,10 @@ export const sequence = {
     repairs: {
       overwrite: (names: readonly string[]) => `The leader overwrites conflicting entries on ${list(names)}`,
       catchUp: (names: readonly string[]) => `The leader sends the missing entries to ${list(names)}`,
-      contact: (names: readonly string[]) => `The leader reaches ${list(names)}`,
+      contact: (names: readonly string[]) =>
+        `${list(names)} ${names.length === 1 ? 'hears from the leader and follows' : 'hear from the leader and follow'} it`,
     },
-    shortRepairs: { overwrite: 'Log repair', catchUp: 'Catch-up', contact: 'The leader reaches its followers' },
+    shortRepairs: { overwrite: 'Log repair', catchUp: 'Catch-up', contact: 'Members follow the leader' },
     later: (duration: string) => `${duration} later`,
     key: { fsync: 'on disk', commit: 'committed', lost: 'lost', path: 'decided the outcome' },
     down: 'down',
@@ -106,6 +107,7 @@ export const sequence = {
     committedBy: (have: number, voters: number) => `${have} of ${voters}: committed`,
     deletes: (command: string, others: number) => `deletes “${command}”${others === 0 ? '' : ` and ${others} more`}`,
     deletesFrom: (index: number) => `deletes from entry ${index} on`,
+    has: (index: number) => `has entry ${index}`,
     mismatch: (index: number) => `rejected: no match at ${index}`,
     laterTerm: (term: number) => `reply: the term is ${term}`,
     refusals: { voted: 'already voted', newerLog: 'log too old', hearsLeader: 'has a leader', laterTerm: 'old term' },

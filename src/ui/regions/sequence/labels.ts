@@ -23,7 +23,11 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
     moreClients: texts.clients,
     term: messages.events.term,
     role: (role) => texts.roles[role],
-    action: (description) => formatAction(messages, description, nameOf).label,
+    action(description) {
+      const { label, active } = formatAction(messages, description, nameOf);
+      // The short label of a slow link does not say which link it is.
+      return description.is === 'slow' ? [active, ...label] : label;
+    },
     event: (event) => eventLabels(messages, event, nameOf),
     lost: texts.arrows.lost,
     playhead: texts.playhead,

@@ -71,12 +71,27 @@ describe('the plain sequence diagram', () => {
   it('has the phases of a put, one label for each wave, and only its own client', async () => {
     const run = await DIAGRAM_RUNS.put();
     const words = wordsOf(inputOf(run));
-    const once = ['put color blue', 'forwarded', 'entry 2', 'AppendEntries [2]', 'has 2', '3 of 5: committed', 'commit 2', 'OK'];
+    const once = [
+      'put color blue',
+      'forwarded',
+      'entry 2',
+      'AppendEntries [2]',
+      'has entry 2',
+      '3 of 5: committed',
+      'commit 2',
+      'OK',
+    ];
     for (const word of [...once, 'Forward', 'Replicate', 'Committed', 'client 1', 'leader, term 1', 'on disk'])
       expect(
         words.filter((each) => each === word),
         word,
       ).toHaveLength(1);
+  });
+
+  it('draws the replies that make the majority as strongly as the deciding path', async () => {
+    const lines = layoutSequence(inputOf(await DIAGRAM_RUNS.put())).clipped.filter((each) => each.type === 'line');
+    // The path has six arrows, and the leader needs one more acknowledgement.
+    expect(lines.filter(({ head, width }) => head !== undefined && width > 2)).toHaveLength(7);
   });
 
   it('gives no lane to a client that is idle during a repair', async () => {

@@ -75,6 +75,6 @@ function keyItems({ layers, labels, exchange, fontSize, scale, palette }: Layout
     head: 7 * scale,
     colour: palette.foreground,
   });
-  const hasPath = exchange !== undefined && exchange.path.size > 1 && exchange.openRequest === undefined;
+  const hasPath = exchange !== undefined && exchange.path.size > 2 && exchange.openRequest === undefined;
   return hasPath ? [...items, { text: key.path, sampleAt: pathAt }] : items;
 }

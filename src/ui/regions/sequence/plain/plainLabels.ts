@@ -39,7 +39,7 @@ function messageLabels(messages: Messages, event: MessageEvent, { events }: Sequ
     case 'forward':
       return [flightLabels.forward];
     case 'ack':
-      return [index === 0 ? texts.laterTerm(term) : flightLabels.has(index)];
+      return index === 0 ? [texts.laterTerm(term)] : [texts.has(index), flightLabels.has(index)];
     case 'reject':
       return [texts.mismatch(index), flightLabels.rejected];
     case 'commit': {

@@ -10,7 +10,8 @@ const QUIET_LINE: LineStyle = { width: 1, head: 6, alpha: 0.5 };
 
 export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, events: readonly ArrowEvent[]): void {
   const { layers, palette, scale, occupancy } = context;
-  const isStrong = ({ event }: Arrow) => exchange.path.has(event.id);
+  const deciding = events.filter(({ id }) => exchange.path.has(id));
+  const isStrong = ({ event }: Arrow) => deciding.some((each) => each === event || isCountedBefore(event, each));
   const arrows = events.flatMap((event) => arrowOf(context, event) ?? []);
   const waves = new Map<string, Arrow[]>();
   for (const arrow of arrows.sort((a, b) => Number(isStrong(a)) - Number(isStrong(b)))) {
@@ -29,6 +30,15 @@ export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, 
     if (isImportant || labelsAll) requestLabel(context, exchange, key, wave, isImportant);
   }
   requestWaitingLabel(context, exchange);
+}
+
+/** Whether a reply counts towards the majority that the `last` one completes. */
+function isCountedBefore(reply: ArrowEvent, last: ArrowEvent): boolean {
+  if (reply.type !== 'message' || last.type !== 'message' || reply.loss !== undefined) return false;
+  const isCounted =
+    last.message === 'heartbeatAck' ? last.carriesRead : ['ack', 'voteGranted', 'preVoteGranted'].includes(last.message);
+  const isAlike = (['message', 'to', 'term', 'index', 'carriesRead'] as const).every((field) => reply[field] === last[field]);
+  return isCounted && isAlike && reply.arrivesAt <= last.arrivesAt;
 }
 
 /** Between two strong arrows, the path follows the lane, for example while a member waits for its disk. */
