@@ -22,6 +22,7 @@ test('the client history shows a stale serializable read as allowed, and inspect
   await page.getByRole('searchbox', { name: 'Key prefix' }).fill('col');
   const history = page.getByRole('listbox', { name: 'Client history' });
   await expect(history.getByRole('option')).toHaveText([/put color red → rev/, /put color blue → rev/, /get color → red/]);
+  await expect(page.locator('[data-verdict]')).toContainText(/apart from serializable reads\..* all keys\./);
   const caption = page.locator('[data-region="history"] [data-described]');
   await expect(caption).toContainText(new RegExp(`n${follower}.*red.*blue.* That is allowed`));
 

@@ -224,10 +224,8 @@ test('the client history names the lock, and does not call a blocked client succ
   for (const time of [run.live() - 1, SECOND]) {
     run.seek(time);
     const texts = historyTexts(ENGLISH, run.frame());
-    expect(operations.map((each) => texts.bar(each)[0])).toEqual([
-      'lock job: txn → queued',
-      expect.stringMatching(/^lock job: get/),
-    ]);
+    expect(operations.map((each) => texts.bar(each).commands[0])).toEqual(['lock job: txn', 'lock job: get']);
+    expect(operations.map((each) => texts.bar(each).outcomes[0])).toContain('OK: queued');
     expect(operations.map(texts.describe).join()).not.toMatch(/succe/i);
     expect(texts.client(2)).toEqual(['client 2']);
   }

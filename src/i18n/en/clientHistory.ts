@@ -2,9 +2,7 @@
 import { propose, rich } from '../richText/proposals.ts';
 
 export const clientHistory = {
-  hint:
-    'Each bar is an operation, from call to return. Its dot is its linearization point, the instant at which it took effect; ' +
-    'the line joins the dots in order. Time is not to scale.',
+  hint: 'A bar is a request, from call to return. Its dot is where it took effect, and the line joins the dots in order. Time is not to scale.',
   keys:
     'Left and right arrows select the previous and next operation; up and down change the client. Enter inspects the request, and ' +
     'Shift+Enter moves the playhead to its call. Plus and minus zoom, Shift with an arrow pans, Home zooms out, and End follows the playhead.',
@@ -14,11 +12,58 @@ export const clientHistory = {
   fit: 'Zoom out fully (Home)',
   follow: 'Follow playhead',
   onlyConflict: 'Only the violation',
-  earlier: 'earlier operations',
-  later: 'later operations',
+  earlier: 'earlier',
+  later: 'later',
 
   serializable: 'serializable',
   stale: 'stale',
+
+  /** The outcome on a bar, and the word for it where that does not fit. `result` is as on a client's card. */
+  outcomes: {
+    waiting: (_result: string) => ['waiting'],
+    ok: (result: string) => [`OK: ${result}`, 'OK'],
+    failed: (result: string) => [`failed: ${result}`, 'failed'],
+    unknown: (result: string) => [`${result}, outcome unknown`, 'unknown'],
+    tookEffect: (result: string) => [`${result}, but took effect`, 'took effect'],
+    lost: (result: string) => [`${result}, lost`, 'lost'],
+    okButLost: (_result: string) => ['acknowledged, but lost', 'lost'],
+  },
+  /** The result of a request that ended with an error. */
+  error: 'error',
+  branch: (succeeded: boolean): string => (succeeded ? 'success branch' : 'failure branch'),
+
+  /** A title and a sentence. `operation` is the first with this finding, and `client` is its client. */
+  verdicts: {
+    unchecked: () => ['Nothing to check yet.', 'No read or write has returned a result.'],
+    holds: () => ['Linearizable so far.', 'One order explains the results of all reads and writes.'],
+    serializable: () => [
+      'Linearizable so far, apart from serializable reads.',
+      'One order explains the results of all other reads and writes.',
+    ],
+    violated: (operation: string, client: string) => ['Not linearizable.', `No order explains what ${client} saw: ${operation}.`],
+    excused: (operation: string) => [
+      'Not guaranteed.',
+      `${operation} contradicts what came before. Data was wiped or replaced, so that is no violation.`,
+    ],
+    restarted: () => [
+      'Not checked as a whole.',
+      'Committed history was discarded. Results from before and after that are not compared.',
+    ],
+    replaced: (operation: string) => [
+      'Not decided.',
+      `${operation} could not be checked: it came from a cluster or log that was replaced.`,
+    ],
+    diverged: (operation: string) => [
+      'Not decided.',
+      `${operation} could not be checked: the members’ logs or stores had diverged.`,
+    ],
+    unapplied: (operation: string) => [
+      'Not decided.',
+      `${operation} could not be checked when it returned: no member had applied it.`,
+    ],
+    unpredictable: (operation: string) => ['Not decided.', `The checker cannot tell what the right result is for ${operation}.`],
+  },
+  allKeys: 'This covers all keys.',
 
   quote: (operation: string) => `“${operation}”`,
   sentences: (parts: readonly string[]) => parts.join(' '),
@@ -29,7 +74,6 @@ export const clientHistory = {
   allowed: 'That is allowed: a serializable read skips the quorum.',
 
   conflict: {
-    title: 'Not linearizable.',
     realTime: (first: string, second: string, firstRevision: number, secondRevision: number) =>
       `${first} returned before ${second} was called, so it must come first. Yet it has revision ${firstRevision}, and the later operation has the older revision ${secondRevision}.`,
     sameRevision: (first: string, second: string, revision: number) =>

@@ -5,7 +5,7 @@ export type { ResponseDetail } from './clients/findings.ts';
 export { clientHistoryAt, countUndecidedKeys, writesAfterSnapshot } from './clients/historyQuery.ts';
 export { execute as executeInModel } from './clients/modelRequests.ts';
 export { type AppliedEntry, changesIn, pairsAt, revisionOf } from './clients/modelStore.ts';
-export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
+export type { CheckFinding, HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
 export type { ClientModel } from './clients/state.ts';
 export { describeViolation, exactSeconds } from './describeViolation.ts';
 export type { Baseline, EntrySummary, Fact, FactOf, LostEntries, StoreSummary } from './facts.ts';

@@ -47,6 +47,9 @@ export function clientHistoryAt(checker: ClientChecker, time: SimTime, { around,
     earlier: (key === '' ? middle - operations.start : before.length) - countBefore,
     later: (key === '' ? end - middle : after.length) - countAfter,
     conflict: conflictAt(checker, time),
+    firstChecks: [...checker.firstChecks]
+      .filter(([, check]) => check.time < time)
+      .map(([finding, check]) => ({ finding, time: check.time, operation: operationAt(check.operation, time) })),
   };
 }
 

@@ -10,7 +10,7 @@ import type { ClientContradiction, HistoryVerdict } from './findings.ts';
 import { type Difference, fieldDifference, resultDifference } from './firstDifference.ts';
 import { execute, type ModelResponse, rangesOf, STATE_ERRORS, type StateError } from './modelRequests.ts';
 import { changesIn, revisionOf } from './modelStore.ts';
-import type { OperationOutcome } from './operation.ts';
+import type { CheckFinding, OperationOutcome } from './operation.ts';
 import { acknowledge, checkAgainstWrites, checkRevision, missedWrite } from './realTimeOrder.ts';
 import type { ClientChecker, Operation, Prediction } from './state.ts';
 
@@ -64,12 +64,36 @@ function record(checker: ClientChecker, operation: Operation, time: SimTime, ver
   operation.isUndecided = verdict === 'undecided';
   if (typeof verdict === 'string') {
     checker.onVerdict('linearizability', time, verdict);
+    recordFinding(
+      checker,
+      operation,
+      time,
+      verdict === 'holds' ? validFinding(checker, operation) : undecidedFinding(checker, operation),
+    );
     return;
   }
   const calls = [...new Set(verdict.facts.map(({ call }) => call))].filter((call) => call > 0);
   const operations = calls.flatMap((call) => checker.byCall.get(call) ?? []);
   const terms = operations.flatMap(({ outcome }) => (outcome?.type === 'ok' ? outcome.response.header.raftTerm : []));
   if (checker.onVerdict('linearizability', time, verdict, terms)) checker.conflict ??= { ...verdict, time, calls, operations };
+  else recordFinding(checker, operation, time, 'excused');
+}
+
+function recordFinding({ firstChecks, baseline }: ClientChecker, operation: Operation, time: SimTime, finding: CheckFinding): void {
+  if (!firstChecks.has(finding)) firstChecks.set(finding, { time, operation, baseline });
+}
+
+function validFinding({ firstChecks, baseline }: ClientChecker, { action }: Operation): CheckFinding {
+  const [first] = firstChecks.values();
+  if (first !== undefined && first.baseline !== baseline) return 'restarted';
+  return accessOf(action.request) === 'serializable' ? 'serializable' : 'holds';
+}
+
+function undecidedFinding({ model, baseline }: ClientChecker, { action, server, outcome, predictions }: Operation): CheckFinding {
+  if (server !== undefined && server.baseline !== baseline) return 'replaced';
+  if (model.status === 'diverged') return 'diverged';
+  const isAcknowledgedWrite = outcome?.type === 'ok' && accessOf(action.request) === 'write';
+  return isAcknowledgedWrite && predictions === undefined && model.status === 'current' ? 'unapplied' : 'unpredictable';
 }
 
 function observedIn(outcome: OperationOutcome): ModelResponse | StateError | undefined {

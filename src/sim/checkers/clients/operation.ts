@@ -47,6 +47,32 @@ export interface HistoryOperation {
   readonly staleness: Staleness | undefined;
 }
 
+/** What the check of one response found, unless it found a violation. */
+export type CheckFinding =
+  /** It fits the order of the earlier responses. */
+  | 'holds'
+  /** It is a valid serializable read, which need not fit that order. */
+  | 'serializable'
+  /** It holds, but was not compared with the responses from before an operator discarded history. */
+  | 'restarted'
+  /** Undecided: it came from a cluster or a log that had been replaced. */
+  | 'replaced'
+  /** Undecided: members have applied different entries, or reached different revisions. */
+  | 'diverged'
+  /** Undecided: the write was acknowledged before any member applied it. */
+  | 'unapplied'
+  /** Undecided: the model cannot predict the response for another reason. */
+  | 'unpredictable'
+  /** It is a contradiction that discarded data can have caused. */
+  | 'excused';
+
+/** The first check of a run that had this finding. */
+export interface FirstCheck {
+  readonly finding: CheckFinding;
+  readonly time: SimTime;
+  readonly operation: HistoryOperation;
+}
+
 export interface HistoryWindow {
   /** Selects the operations that are nearest to this time in call order. */
   readonly around: SimTime;
@@ -63,6 +89,8 @@ export interface HistoryPage {
   readonly later: number;
   /** The first violation of linearizability, with the operations of its smallest set, whatever the window. */
   readonly conflict: (ClientViolation & { readonly operations: readonly HistoryOperation[] }) | undefined;
+  /** In time order. They cover all operations, whatever the window. */
+  readonly firstChecks: readonly FirstCheck[];
 }
 
 /** The acknowledged writes that a restore from a snapshot loses. */

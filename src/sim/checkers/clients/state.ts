@@ -9,7 +9,7 @@ import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts'
 import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
 import type { ModelResponse, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
-import type { LinearizationPoint, OperationOutcome, Staleness } from './operation.ts';
+import type { CheckFinding, LinearizationPoint, OperationOutcome, Staleness } from './operation.ts';
 
 export interface Operation {
   readonly action: CallAction;
@@ -145,6 +145,8 @@ export interface ClientChecker extends VerdictListener {
   readonly byCall: Map<number, Operation>;
   /** The first violation of linearizability. Its operations outlive the retention. */
   conflict: (ClientViolation & { readonly operations: readonly Operation[] }) | undefined;
+  /** The first check with each finding, and the baseline at its time. */
+  readonly firstChecks: Map<CheckFinding, { readonly time: SimTime; readonly operation: Operation; readonly baseline: number }>;
   readonly watches: Map<number, Watch>;
   /** By index. */
   readonly proposals: Map<number, Proposal[]>;
@@ -179,6 +181,7 @@ export function createClientChecker(scenario: Scenario, listener: VerdictListene
     operations: createChunks(),
     byCall: new Map(),
     conflict: undefined,
+    firstChecks: new Map(),
     watches: new Map(),
     proposals: new Map(),
     slots: Array.from({ length: MAX_MEMBERS + 1 }, () => ({ process: undefined, isWiped: false, ledUntil: -1 })),

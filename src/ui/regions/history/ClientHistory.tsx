@@ -1,8 +1,11 @@
-/** The Client history tab: operations as bars on a canvas, which is a listbox for screen readers, with controls and a caption. */
+/**
+ * The Client history tab: the checker's verdict, the operations as bars on a canvas, controls and a caption. The canvas is a
+ * listbox for screen readers.
+ */
 
 import { useCallback, useId, useMemo, useRef, useState } from 'react';
 import { firstWhere } from '../../../base/index.ts';
-import { type HistoryOperation, latestResult } from '../../../view/index.ts';
+import { type HistoryOperation, latestResult, operationState } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
@@ -28,13 +31,21 @@ export function ClientHistory() {
   const messages = useMessages();
   const historyMessages = messages.clientHistory;
   const hidesOutcomes = !useDisclosure().outcomes;
-  const resultsKey = useFrame((frame) => `${frame.members.length} ${frame.lastLedTerm} ${JSON.stringify(latestResult(frame))}`);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new texts lay out the chart again, so not every frame makes them
-  const texts = useMemo(() => historyTexts(messages, run.frame(), hidesOutcomes), [messages, run, resultsKey, hidesOutcomes]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
   const controller = useMemo(() => createHistoryController(app), [app, run]);
   const [centre, setCentre] = useState<number>();
-  const { shown, conflict, toggleOnlyConflict } = useShownHistory(centre);
+  const { shown, conflict, verdict, toggleOnlyConflict } = useShownHistory(centre);
+  const operations = shown?.operations ?? [];
+  const resultsKey = useFrame((frame) =>
+    JSON.stringify([
+      frame.members.length,
+      frame.lastLedTerm,
+      latestResult(frame),
+      operations.map((operation) => operationState(frame, operation, hidesOutcomes)),
+    ]),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new texts lay out the chart again, so not every frame makes them
+  const texts = useMemo(() => historyTexts(messages, run.frame(), hidesOutcomes), [messages, run, resultsKey, hidesOutcomes]);
   const key = useSequenceView((view) => view.historyKey);
   const canvas = useRef<HTMLCanvasElement>(null);
   const id = useId();
@@ -45,7 +56,6 @@ export function ClientHistory() {
     setCentre(controller.centre());
   }, 'second');
 
-  const operations = shown?.operations ?? [];
   const selectedCall = useSelection(markedCallOf);
   const selected = operations.find(({ call }) => call === selectedCall);
   const calledCount = useTimedFrame(({ time }) => firstWhere(operations.length, (i) => (operations[i]?.called ?? 0) > time));
@@ -60,10 +70,25 @@ export function ClientHistory() {
   const showsConflict = conflict !== undefined && (selected === undefined || isConflicting(selected));
   const latest = operations[calledCount - 1];
   const captioned = selected ?? (latest !== undefined && texts.isStale(latest) ? latest : undefined);
+  const description = showsConflict ? texts.conflict(conflict) : captioned && describe(captioned);
 
+  const verdictTexts = verdict && texts.verdict(verdict);
+  const scope = key === '' || shown?.isOnlyConflict ? [] : [historyMessages.allKeys];
   const emptyText = key === '' ? <TextWithProposals text={historyMessages.none} /> : historyMessages.noneForKey(key);
   return (
-    <section className={diagram.diagram} data-region="history" {...rootAttributes} aria-label={messages.workbench.tabs.history}>
+    <section
+      className={`${diagram.diagram} ${styles.history}`}
+      data-region="history"
+      {...rootAttributes}
+      aria-label={messages.workbench.tabs.history}
+    >
+      <p className={styles.verdict} role="status" data-verdict={verdict?.type}>
+        {verdictTexts && (
+          <>
+            <strong>{verdictTexts.title}</strong> {historyMessages.sentences([verdictTexts.sentence, ...scope])}
+          </>
+        )}
+      </p>
       <div
         ref={surface}
         className={diagram.surface}
@@ -120,16 +145,7 @@ export function ClientHistory() {
         )}
       </div>
       <div className={`${diagram.caption} ${styles.caption}`}>
-        <p role="status">
-          {showsConflict && (
-            <>
-              <strong className={styles.violation}>{historyMessages.conflict.title}</strong> {texts.conflict(conflict)}
-            </>
-          )}
-        </p>
-        {!showsConflict && (
-          <p data-described={captioned !== undefined}>{captioned === undefined ? historyMessages.hint : describe(captioned)}</p>
-        )}
+        <p data-described={description !== undefined}>{description ?? historyMessages.hint}</p>
         {hasCaption && selected !== undefined && (
           <Button className={diagram.inspect} onClick={() => app.inspect()}>
             {messages.sequence.inspect}

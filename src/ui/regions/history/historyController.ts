@@ -3,7 +3,6 @@
  */
 
 import {
-  chartHistory,
   findRequest,
   fittingZoom,
   type HistoryBar,
@@ -25,7 +24,7 @@ import { markedCallOf } from '../../core/stores/selection.ts';
 import { createDiagramCanvas, fontSizeOf } from '../sequence/diagramCanvas.ts';
 import type { GestureTarget } from '../sequence/gestures.ts';
 import type { HistoryTexts } from './historyTexts.ts';
-import { barAtPoint, type HistoryInput, type HistoryScene, historyPlot, LABEL_PADDING, layoutHistory } from './layoutHistory.ts';
+import { barAtPoint, fitChart, type HistoryInput, type HistoryScene, historyPlot, layoutHistory } from './layoutHistory.ts';
 
 /** The operations to draw: a page of the history, or only those of a violation. */
 export interface ShownHistory extends Pick<HistoryInput, 'hasEarlier' | 'hasLater' | 'conflicting'> {
@@ -125,13 +124,15 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
       const { operations, until, isOnlyConflict, hasEarlier, hasLater } = shown;
       const clients = new Set(operations.map(({ client }) => client));
       const style = painter.styleOf(fontSizeOf(tokens, width, height / (Math.max(2, clients.size) + 1)));
-      const widthOf = (operation: HistoryOperation) =>
-        style.measure(texts.bar(operation)[0] ?? '', 'plain') / style.fontSize + 2 * LABEL_PADDING;
-      const isCurrent = painted?.shown === shown && painted.input.texts === texts && painted.input.measure === style.measure;
+      const isCurrent =
+        painted?.shown === shown &&
+        painted.input.texts === texts &&
+        painted.input.measure === style.measure &&
+        painted.input.height === height;
       const chart =
         isCurrent && painted !== undefined
           ? painted.input.chart
-          : chartHistory(operations, until, widthOf, isOnlyConflict ? CONFLICT_STEP : undefined);
+          : fitChart(operations, { ...style, texts, height, live: until }, isOnlyConflict ? CONFLICT_STEP : undefined);
       const playhead = isOnlyConflict ? undefined : Math.min(until, run().playhead());
       const base = {
         ...{ ...shown, ...style, chart, width, height, texts, playhead },

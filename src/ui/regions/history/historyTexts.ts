@@ -1,4 +1,4 @@
-/** The client history's texts: the labels of the bars, and sentences about an operation or a violation. */
+/** The client history's texts: the labels of the bars, and sentences about an operation, the verdict or a violation. */
 import { truncate } from '../../../base/index.ts';
 import { formatResult, type Messages, resultNames } from '../../../i18n/index.ts';
 import {
@@ -9,19 +9,30 @@ import {
   type HistoryConflict,
   type HistoryOperation,
   isStale,
+  type OperationState,
+  type OrderVerdict,
   operationCommand,
   operationResult,
+  operationState,
 } from '../../../view/index.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { diagramLabels } from '../sequence/labels.ts';
 
+/** Each list goes from the longest text to the shortest. */
+export interface BarTexts {
+  readonly state: OperationState;
+  readonly commands: readonly string[];
+  readonly outcomes: readonly string[];
+}
+
 export interface HistoryTexts {
-  /** From longest to shortest, like the labels of a bar. */
+  /** From longest to shortest. */
   client(client: number): readonly string[];
-  bar(operation: HistoryOperation): readonly string[];
+  bar(operation: HistoryOperation): BarTexts;
   describe(operation: HistoryOperation): string;
   isStale(operation: HistoryOperation): boolean;
   conflict(conflict: Pick<HistoryConflict, 'rule' | 'operations'>): string;
+  verdict(verdict: OrderVerdict): { readonly title: string; readonly sentence: string };
   readonly playhead: string;
   readonly earlier: string;
   readonly later: string;
@@ -38,7 +49,8 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     frame.members.map(({ name }) => name),
   );
   const nameOf = (clientId: number) => lane(clientId)[0] ?? '';
-  // Every paint asks for the label of every bar.
+  // Every paint asks for the texts of every bar.
+  const bars = new WeakMap<HistoryOperation, BarTexts>();
   const results = new WeakMap<HistoryOperation, CommandResult | undefined>();
 
   function resultOf(operation: HistoryOperation): CommandResult | undefined {
@@ -64,6 +76,26 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
   }
   const quoted = (operation: HistoryOperation) => texts.quote(labelOf(operation));
 
+  /** The result, in words that do not read as a second success or failure beside the outcome's own word. */
+  function shortResult(result: CommandResult | undefined): string {
+    if (result === undefined) return '';
+    if (result.type === 'failed' && result.cause === 'error' && result.effect !== 'diverged') return texts.error;
+    if (result.type === 'txn' && !result.isEnqueue && !isStale(result)) return texts.branch(result.succeeded);
+    return formatResult(messages, result, resultNames(messages, frame)).short;
+  }
+
+  function barTextsOf(operation: HistoryOperation): BarTexts {
+    const state = operationState(frame, operation, hidesOutcomes);
+    const result = resultOf(operation);
+    const command = commandOf(operation);
+    const { request, staleness } = operation;
+    const isSerializable = staleness !== undefined || (request.type === 'range' && request.serializable);
+    const marked = isSerializable ? [`${command} (${texts.serializable})`] : [];
+    const commands = [...marked, command, command.split(' ')[0] ?? ''];
+    const outcomes = texts.outcomes[state](shortResult(result));
+    return { state, commands, outcomes: isStale(result) ? [...outcomes.slice(0, 1), texts.stale] : outcomes };
+  }
+
   function outcomeSentences(operation: HistoryOperation): readonly string[] {
     const { status, returned, staleness, member } = operation;
     const result = resultOf(operation);
@@ -79,11 +111,9 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     isStale: (operation) => isStale(resultOf(operation)),
     client: (client) => lane(-client),
     bar(operation) {
-      const label = labelOf(operation);
-      const command = commandOf(operation);
-      const shorter = [label, command, command.split(' ')[0] ?? ''];
-      if (isStale(resultOf(operation))) return [label, `${command} (${texts.stale})`, texts.stale];
-      return operation.staleness === undefined ? shorter : [`${label} (${texts.serializable})`, ...shorter];
+      const bar = bars.get(operation) ?? barTextsOf(operation);
+      bars.set(operation, bar);
+      return bar;
     },
     describe(operation) {
       const { client, called, point } = operation;
@@ -98,6 +128,13 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
       if (reason.type === 'responses') return texts.conflict.responses(reason.operations.map(quoted));
       const { first, second } = reason;
       return texts.conflict[reason.type](quoted(first.operation), quoted(second.operation), first.revision, second.revision);
+    },
+    verdict(verdict) {
+      const [title = '', sentence = ''] =
+        verdict.type === 'unchecked'
+          ? texts.verdicts.unchecked()
+          : texts.verdicts[verdict.type](quoted(verdict.operation), nameOf(-verdict.operation.client));
+      return { title, sentence };
     },
     playhead: messages.sequence.playhead,
     earlier: texts.earlier,

@@ -1,8 +1,8 @@
 /** Queries the historian for the operations around a time, and chooses between them and those of a violation. */
 import { useMemo, useState } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
-import type { HistoryConflict } from '../../../view/index.ts';
-import { useDisclosedUntil } from '../../core/disclosureContext.tsx';
+import { type HistoryConflict, type HistoryOperation, historyVerdict, type OrderVerdict } from '../../../view/index.ts';
+import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRun, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
@@ -15,6 +15,8 @@ interface HistoryState {
   readonly shown: ShownHistory | undefined;
   /** Undefined while the playhead is before the violation. */
   readonly conflict: HistoryConflict | undefined;
+  /** At the playhead. Undefined until the first result. */
+  readonly verdict: OrderVerdict | undefined;
   toggleOnlyConflict(): void;
 }
 
@@ -25,6 +27,7 @@ interface HistoryState {
  */
 export function useShownHistory(centre: number | undefined): HistoryState {
   const run = useRun();
+  const { outcomes } = useDisclosure();
   const key = useSequenceView((view) => view.historyKey);
   const live = Math.min(useDisclosedUntil(), useTimedFrame(run.live));
   const playhead = useTimedFrame((frame) => frame.time);
@@ -40,7 +43,8 @@ export function useShownHistory(centre: number | undefined): HistoryState {
     if (page === undefined || isWithheld) return undefined;
     const conflicting = conflict?.calls ?? [];
     if (conflict === undefined || wantsAll) {
-      const { operations, earlier, later } = page;
+      const { earlier, later } = page;
+      const operations = outcomes ? page.operations : page.operations.map(withoutUnknownEffect);
       // The scale must not reach across operations that are not loaded.
       const until = later > 0 ? Math.max(...operations.map(({ called, returned }) => returned ?? called)) : page.until;
       return { operations, until, conflicting, hasEarlier: earlier > 0, hasLater: later > 0, isOnlyConflict: false };
@@ -49,6 +53,12 @@ export function useShownHistory(centre: number | undefined): HistoryState {
       .map((operation) => ({ ...operation, point: undefined }))
       .sort((a, b) => a.called - b.called);
     return { operations, until: conflict.time, conflicting, hasEarlier: false, hasLater: false, isOnlyConflict: true };
-  }, [page, isWithheld, conflict, wantsAll]);
-  return { shown, conflict, toggleOnlyConflict: () => setWantsAll(!wantsAll) };
+  }, [page, isWithheld, conflict, wantsAll, outcomes]);
+  const verdict = page === undefined || isWithheld ? undefined : historyVerdict(page, playhead);
+  return { shown, conflict, verdict, toggleOnlyConflict: () => setWantsAll(!wantsAll) };
+}
+
+/** Only a response tells a client that its write took effect. */
+function withoutUnknownEffect(operation: HistoryOperation): HistoryOperation {
+  return operation.status === 'ok' ? operation : { ...operation, point: undefined };
 }
