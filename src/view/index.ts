@@ -127,6 +127,7 @@ export { type HeadlineReader, type HeadlineWording, largeLineOf } from './largeL
 export {
   entriesAt,
   followedRange,
+  headlineIndexes,
   importantIndexes,
   latestRepair,
   markedLeader,

@@ -1,5 +1,6 @@
 /** Selects the log indexes that deserve the screen: the range to keep in view, and the writes whose values matter most. */
 
+import { namedIndexes } from './explain/namedIndexes.ts';
 import { explain } from './explainHeadline.ts';
 import { memoize } from './frame/discreteState.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
@@ -128,6 +129,9 @@ export function importantIndexes(frame: Frame, limit: number): readonly number[]
     if (important.length < limit && index > 0 && entriesAt(frame, index).some(isRequestOrInternalWrite)) important.push(index);
   return important;
 }
+
+/** The indexes that the headline names, whatever kind of entry they hold. */
+export const headlineIndexes = memoize((frame: Frame): readonly number[] => namedIndexes(explain(frame).why));
 
 /** Whether logs conflict, or one lacks several committed entries. Ordinary replication of one write causes neither. */
 export function needsRepair(frame: Frame): boolean {

@@ -74,7 +74,13 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           {messages.log.startUp}
         </button>
       ) : (
-        <CellContent key={cell.term} cell={cell} chars={column.chars} slidesIn={motion !== undefined} />
+        <CellContent
+          key={cell.term}
+          cell={cell}
+          chars={column.chars}
+          isNamed={column.isNamed === true}
+          slidesIn={motion !== undefined}
+        />
       )}
       {motion?.overwritten && <OverwrittenEntry key={-motion.overwritten.term} cell={motion.overwritten} chars={column.chars} />}
     </td>
@@ -163,13 +169,18 @@ function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: Ce
   };
 }
 
-function CellContent({ cell, chars, slidesIn = false }: CellProps & { readonly slidesIn?: boolean }) {
+interface CellContentProps extends CellProps {
+  readonly isNamed?: boolean;
+  readonly slidesIn?: boolean;
+}
+
+function CellContent({ cell, chars, isNamed = false, slidesIn = false }: CellContentProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
-  const hasNoText = !drawn.internalEntries && !isWrite(cell) && !isPlaceholder(cell);
+  const hasNoText = !drawn.internalEntries && !isNamed && !isWrite(cell) && !isPlaceholder(cell);
   const term = cell.isDoomed ? <span className={styles.struckTerm}>{cell.term}</span> : cell.term;
   const content =
     hasNoText || chars === 0 ? (

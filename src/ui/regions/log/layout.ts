@@ -1,6 +1,14 @@
-/** Sizes the log's columns by importance: the writes that matter show key and value, and all other entries their term. */
+/** Sizes the log's columns by importance: the entries that the headline names and the writes that matter show their commands. */
 import type { Messages } from '../../../i18n/index.ts';
-import { type EntryText, entriesAt, type Frame, highestTerm, type IndexRange, importantIndexes } from '../../../view/index.ts';
+import {
+  type EntryText,
+  entriesAt,
+  type Frame,
+  headlineIndexes,
+  highestTerm,
+  type IndexRange,
+  importantIndexes,
+} from '../../../view/index.ts';
 import { columnCount } from '../../core/format/textWidth.ts';
 import { cellText, isPlaceholder, isWrite } from './cellText.ts';
 
@@ -56,6 +64,8 @@ interface LogRequest {
   readonly mode?: 'auto' | 'exact' | 'texts';
   /** Whether a recent no-op gets room for its name. */
   readonly namesNoop?: boolean;
+  /** Whether an entry that the headline names shows its command even if no client wrote it. */
+  readonly namesAnyKind?: boolean;
   /** Whether the other entries that no client wrote are named too, in the room that is left. */
   readonly namesInternal?: boolean;
   /** Whether the last column (a commit index, or "crashed") and the note on a conflict get room. */
@@ -70,6 +80,8 @@ export interface LogColumn {
   /** Characters in a cell's line of text; 0 = it has none. */
   readonly chars: number;
   readonly isStartUp?: boolean;
+  /** The headline names its entry, so it has a text even where the picture leaves out those of internal entries. */
+  readonly isNamed?: boolean;
 }
 
 export interface LogLayout extends IndexRange {
@@ -90,7 +102,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
-  const { mode = 'auto', namesNoop = true, namesInternal = false, hasNotes = true, startUp = 0 } = request;
+  const { mode = 'auto', namesNoop = true, namesAnyKind = true, namesInternal = false, hasNotes = true, startUp = 0 } = request;
   const range = { ...request.range, first: Math.max(startUp, request.range.first) };
   const windowOf = (columns: number): IndexRange => {
     const window = request.windowOf(columns);
@@ -114,6 +126,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     return fits(window) && [...wide.keys()].every((index) => covers(window, { first: index, last: index })) ? window : undefined;
   };
 
+  const named = namedWithText(frame, namesAnyKind).filter((index) => index > startUp);
   let wide: WideColumns = new Map();
   let pitch = tight;
   const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
@@ -131,6 +144,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
       wide = next;
     }
   } else {
+    for (const index of named.slice(0, 1)) widen([index], FAIR_CHARS, false);
     // The first two, which in a partition are the writes of its sides, share the row before either is lengthened.
     const important = importantIndexes(frame, MAX_IMPORTANT);
     for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
@@ -138,7 +152,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
       inView().filter((index) => index > startUp && !wide.has(index) && entriesAt(frame, index).some(test));
     for (const index of having(({ kind, index }) => namesNoop && kind === 'noop' && index > range.last - RECENT_ENTRIES).slice(-1))
       widen([index], FAIR_CHARS, important.length === 0);
-    for (const index of important) {
+    for (const index of new Set([...named, ...important])) {
       widen([index], FAIR_CHARS, false);
       widen([index], MAX_CHARS, false);
     }
@@ -152,7 +166,8 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const columns = indexesOf(window).map((index): LogColumn => {
     if (index === startUp) return { width: START_UP_COLUMN * font, chars: 0, isStartUp: true };
     const chars = wide.get(index);
-    return chars === undefined ? { width: pitch, chars: 0 } : { width: textPitch(font, term, chars), chars };
+    if (chars === undefined) return { width: pitch, chars: 0 };
+    return { width: textPitch(font, term, chars), chars, isNamed: namesAnyKind && named.includes(index) };
   });
   return { ...window, columns, font, cellsAt: box.label * font };
 }
@@ -171,13 +186,22 @@ export function layoutEnlargedLog(frame: Frame, messages: Messages, box: LogBox,
 /** The width of a row that shows all of `range`, with the texts of its important entries or of all; px. */
 export function rowWidth(frame: Frame, messages: Messages, font: number, range: IndexRange, texts: 'important' | 'all'): number {
   const term = highestTerm(frame);
+  const named = namedWithText(frame, true);
   const important = importantIndexes(frame, MAX_IMPORTANT);
   const widthAt = (index: number) => {
-    if (texts === 'all' ? entriesAt(frame, index).some(isWrite) : important.includes(index))
-      return textPitch(font, term, textChars(frame, messages, index));
+    const hasText = texts === 'all' ? entriesAt(frame, index).some(isWrite) : important.includes(index);
+    if (hasText || named.includes(index)) return textPitch(font, term, textChars(frame, messages, index));
     return minPitch(font, term) + (texts === 'all' ? PADDING * font : 0);
   };
   return indexesOf(range).reduce((sum, index) => sum + widthAt(index), (ROW_LABEL + COMMIT_COLUMN) * font);
+}
+
+/** The first few indexes that the headline names and whose cells have a text. */
+function namedWithText(frame: Frame, showsInternal: boolean): readonly number[] {
+  const hasText = (entry: EntryText) => (showsInternal ? !isPlaceholder(entry) : isWrite(entry));
+  return headlineIndexes(frame)
+    .filter((index) => entriesAt(frame, index).some(hasText))
+    .slice(0, MAX_IMPORTANT);
 }
 
 /** The characters that the longest text at `index` needs, or the note on a conflict between its entries. */

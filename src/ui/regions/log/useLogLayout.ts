@@ -75,7 +75,8 @@ export function useLogLayout(
   // The text of a lesson, a note or a challenge may name any entry.
   const isLesson = useActivity(({ type }) => type === 'lesson');
   const hasText = useArrangement(({ isStop, isIsolated, notes }) => isStop || notes.length > 0 || (isLesson && isIsolated));
-  const foldsBefore = useHasChallenge() || hasText ? 0 : options.foldsBefore;
+  const isGuided = useHasChallenge() || hasText;
+  const foldsBefore = isGuided ? 0 : options.foldsBefore;
   const size = useSize(body);
   const messages = useMessages();
   const drawn = useDrawn();
@@ -106,6 +107,8 @@ export function useLogLayout(
         mode: exact ? 'exact' : isZoomed || scroll?.opensStartUp ? 'texts' : 'auto',
         startUp: folded,
         namesNoop: drawn.internalEntries === true,
+        // A lesson draws no entry that it has not introduced.
+        namesAnyKind: drawn.internalEntries === true || !(isLesson || isGuided),
         namesInternal: drawn.internalEntries === true && !drawn.notes,
         hasNotes: drawn.notes ?? frame.members.some(({ health }) => health !== 'up'),
       });
@@ -120,6 +123,8 @@ export function useLogLayout(
       scroll,
       isZoomed,
       isEnlarged,
+      isLesson,
+      isGuided,
       foldsBefore,
       markedLeaderOf,
       exampleCalls,
