@@ -24,6 +24,26 @@ const bar = (page: Page, revision: number) => store(page).locator(`[data-bar="${
 const column = (page: Page, revision: number) => store(page).locator(`[data-highlighted="${revision}"]`);
 const selectedVersion = (page: Page) => page.getByRole('region', { name: 'Selected version' });
 
+test('a click on a bar of the Store leaves every bar where it is', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page);
+  await prompt(page).focus();
+  for (const key of ['a', 'b']) await runLine(page, `put ${key} 1`);
+  await openView(page, 'store');
+  await expect(store(page).getByRole('row')).toHaveCount(4);
+  const bars = store(page).locator('[data-bar]');
+  const boxes = () => bars.evaluateAll((all) => all.map((each) => JSON.stringify(each.getBoundingClientRect())));
+  await bars.nth(1).hover();
+  const before = await boxes();
+  await bars.nth(1).click();
+  await expect(selectedVersion(page)).toBeVisible();
+  // A resize would be observed in the next frame, and rendered in the one after it.
+  await page.evaluate(async () => {
+    for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
+  });
+  expect(await boxes()).toEqual(before);
+});
+
 test('keys: every version, the store at earlier revisions, and one revision highlighted everywhere', async ({ page }) => {
   await openPage(page);
   await expect(page.locator('[data-region="panel"]')).toHaveCount(0);
@@ -43,7 +63,7 @@ test('keys: every version, the store at earlier revisions, and one revision high
 
   const ruler = store(page).getByRole('slider');
   await ruler.press('ArrowLeft');
-  await expect(row).toContainText(`deleted at ${deletion}`);
+  await expect(row).toContainText(`deleted at rev ${deletion}`);
   await ruler.press('ArrowLeft');
   await expect(row).toContainText('apple');
   await ruler.press('End');

@@ -24,6 +24,7 @@ import { RequestLabel } from './RequestLabel.tsx';
 import { ScrollButtons } from './ScrollButtons.tsx';
 import styles from './StoreChart.module.css';
 import { useChartSpace } from './useChartSpace.ts';
+import { useRevealSelectedBar } from './useRevealSelectedBar.ts';
 import { useScrollGestures } from './useScrollGestures.ts';
 import { VersionGrid, type VersionGridOptions } from './VersionGrid.tsx';
 import { WatchLanes } from './WatchLanes.tsx';
@@ -75,11 +76,13 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
   const gestures = useScrollGestures(space.font, step);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when its details take room away, not on scrolling
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when the chart is resized, not on scrolling
   useEffect(() => {
     const row = data?.rows.find(({ bytes }) => bytes === selectedBar?.key);
     if (selectedBar && !row?.bars.some(({ from }) => from === selectedBar.modRevision)) props.onSelectionOutOfView?.(selectedBar);
   }, [selectedBar, space]);
+
+  useRevealSelectedBar(box, selectedBar && JSON.stringify([selectedBar, data?.firstRow]));
 
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;

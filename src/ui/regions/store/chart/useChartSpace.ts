@@ -1,4 +1,7 @@
-/** Measures the chart's box and its footer, and chooses the font size. */
+/**
+ * Measures the chart's box and its footer, and chooses the font size. The height is that of the box's parent, which also holds the
+ * fields of a selected version. Selecting a bar therefore leaves the rows as they are, and the box scrolls if they no longer fit.
+ */
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { observeSizes } from '../../../core/rendering/observeSizes.ts';
@@ -34,17 +37,19 @@ export function useChartSpace(
   useLayoutEffect(() => {
     const outer = box.current;
     const lower = footer.current;
-    if (outer === null || lower === null) return;
+    const parent = outer?.parentElement;
+    if (!outer || !lower || !parent) return;
     const measure = () => {
       const width = outer.clientWidth;
-      const [height, footerHeight] = fitsContent ? [0, 0] : [outer.clientHeight, lower.offsetHeight];
       if (width === 0) return; // not laid out (yet)
       const pixelsOf = (property: string) => Number.parseFloat(getComputedStyle(outer).getPropertyValue(property)) || 0;
+      const height = fitsContent ? 0 : parent.clientHeight - pixelsOf('margin-top') - pixelsOf('margin-bottom');
+      const footerHeight = fitsContent ? 0 : lower.offsetHeight;
       const next = { width, height, footerHeight, smallestFont: pixelsOf('--fs-0') || 12, hit: pixelsOf('--hit') };
       setMeasured((before) => (deepEqual(before, next) ? before : next));
     };
     measure();
-    return observeSizes([outer, lower], measure);
+    return observeSizes([outer, lower, parent], measure);
   }, [box, footer, fitsContent]);
 
   // The scaling changes with the chart's data, which needs no new measurement.

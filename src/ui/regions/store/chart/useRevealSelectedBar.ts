@@ -1,0 +1,21 @@
+/** Scrolls the chart's box just far enough to show the selected bar, if the fields of its version hide more than half of it. */
+import { type RefObject, useEffect } from 'react';
+import { observeSizes } from '../../../core/rendering/observeSizes.ts';
+
+/** @param selection identifies the selected bar and the rows in view; undefined if no bar is selected */
+export function useRevealSelectedBar(box: RefObject<HTMLElement | null>, selection: string | undefined): void {
+  useEffect(() => {
+    const element = box.current;
+    if (element === null || selection === undefined) return;
+    const reveal = () => {
+      const bar = element.querySelector('[data-bar][aria-selected="true"]')?.getBoundingClientRect();
+      if (bar === undefined) return;
+      const { top, bottom } = element.getBoundingClientRect();
+      const middle = bar.top + bar.height / 2;
+      if (middle > top && middle < bottom) return;
+      element.scrollTop += Math.max(0, bar.bottom - bottom) - Math.max(0, top - bar.top);
+    };
+    reveal();
+    return observeSizes([element], reveal);
+  }, [box, selection]);
+}
