@@ -4,6 +4,7 @@ import { act } from 'react';
 import { expect, it } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
 import { defaultPut } from '../../../../src/console/program/defaultRequests.ts';
+import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
@@ -59,7 +60,16 @@ it('explains a lease’s expiry, and each of the watch events that it caused', {
     return (await find(`${item} [data-why]`)).textContent;
   };
   expect(await explain('[data-expired-lease="abc"]')).toContain('Lease abc, with a TTL of 2\u00a0s, ran out');
+  expect((await find('li[data-state="synced"] > div')).textContent).toMatch(/Synced\. n1 is at revision 6, [^.]+\.$/);
   // Both deletions have the same revision.
   expect(await explain('[data-watch-events="4"] > ol > li:nth-child(1)')).toContain('DELETE event for b at revision 6');
   expect(await explain('[data-watch-events="4"] > ol > li:nth-child(2)')).toContain('DELETE event for a at revision 6');
+});
+
+it('words the states of watches and leases as sentences, because they follow each other on a line', async () => {
+  for (const { watches, leases } of [ENGLISH.storeDetails, (await loadMessages('zh')).storeDetails]) {
+    const states = [watches.synced, watches.behind, watches.blocked, watches.cancelled, leases.remaining('5', '9'), leases.paused];
+    const reasons = [watches.syncedWhy('n1', 7), watches.from(3), watches.only.put, watches.endedWhy, leases.pausedWhy];
+    expect([...states, ...reasons].filter((text) => !/[.。]$/.test(text))).toEqual([]);
+  }
 });

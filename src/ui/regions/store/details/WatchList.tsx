@@ -125,6 +125,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
   const lag = useFrame((frame) => storeLagOf(frame, watch.member), deepEqual);
   const position = watchPosition(watch, useDisclosure().outcomes ? lag : undefined);
   const [title, why] = describePosition(messages, position, name);
+  const options = describeOptions(messages, watch);
   /** All events up to this revision have been sent. */
   const at = 'at' in position ? position.at : position.revision;
   const term = useFrame((frame) => entryOfRevision(frame, at)?.term ?? 0);
@@ -150,7 +151,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
         <p>
           <b>{title}</b> <span className={shared.why}>{why}</span>
         </p>
-        <p className={shared.why}>{[t.from(watch.startRevision), ...describeOptions(messages, watch)].join(' · ')}</p>
+        {options.length > 0 && <p className={shared.why}>{options.join(' ')}</p>}
         {isReceiving && <p className={styles.receiving}>{t.eventInFlight}</p>}
       </div>
       {at > 1 && <RevisionButton revision={at} term={term} selected={selected} />}
@@ -177,7 +178,12 @@ function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>
 function EndedWatchItem({ watch, ...item }: WatchItemProps<PastEndedWatch>) {
   const t = useMessages().storeDetails.watches;
   const isByServer = watch.compactRevision > 0 || watch.reason !== '';
-  const why = watch.compactRevision > 0 ? t.compactedWhy(watch.compactRevision) : watch.reason !== '' ? watch.reason : t.endedWhy;
+  const why =
+    watch.compactRevision > 0
+      ? t.compactedWhy(watch.compactRevision)
+      : watch.reason !== ''
+        ? t.cancelledWhy(watch.reason)
+        : t.endedWhy;
   const [state, title] = isByServer ? (['cancelled', t.cancelled] as const) : (['ended', t.ended] as const);
   return <DetachedWatchItem watch={watch} state={state} mark="cancelled" {...item} title={title} why={why} />;
 }
@@ -239,6 +245,7 @@ function describePosition(messages: Messages, position: ReturnType<typeof watchP
 function describeOptions(messages: Messages, watch: PastWatch): readonly string[] {
   const t = messages.storeDetails.watches;
   const options: string[] = [];
+  if (watch.startRevision > 0) options.push(t.from(watch.startRevision));
   if (watch.noDelete && !watch.noPut) options.push(t.only.put);
   if (watch.noPut && !watch.noDelete) options.push(t.only.delete);
   if (watch.prevKv) options.push(t.withPrevious);
