@@ -33,7 +33,8 @@ export function layoutFooter(context: LayoutContext, pauses: PlainGeometry['paus
   for (const pause of pauses) {
     addText([labels.plain.later(duration(pause.duration)), duration(pause.duration)], pause.x, 0.5, palette.foreground);
   }
-  if (pauses.length === 0) addText([duration(range.to - range.from)], plot.x + plot.width, 1, palette.muted);
+  if (pauses.length === 0 && !context.exchange?.isUnfolding)
+    addText([duration(range.to - range.from)], plot.x + plot.width, 1, palette.muted);
   addText([formatClock(range.from)], 8, 0, palette.muted);
 
   let left = plot.x + 0.2 * plot.width;

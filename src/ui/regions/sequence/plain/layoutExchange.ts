@@ -76,11 +76,11 @@ function layoutRoles(context: LayoutContext): void {
   }
 }
 
-/** The playhead is drawn only while it is inside the exchange. What lies after it is pale. */
+/** The playhead is drawn only while it is inside the exchange. The arrows and marks after it are pale. */
 function layoutPlayhead({ playhead, range, plot, palette, layers, scale, xOf }: LayoutContext): void {
   if (playhead === undefined || playhead < range.from || playhead >= range.to) return;
   const x = xOf(playhead);
-  layers.labels.push(
+  layers.marks.push(
     { type: 'box', ...plot, x, width: plot.x + plot.width - x, colour: palette.background, alpha: 0.4 },
     { type: 'line', from: { x, y: plot.y }, to: { x, y: plot.y + plot.height }, width: scale, colour: palette.foreground },
   );

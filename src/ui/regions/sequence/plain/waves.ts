@@ -50,8 +50,8 @@ function connectPath({ layers, scale }: LayoutContext, strong: readonly Arrow[])
   }
 }
 
-function waveOf({ parts }: SequenceExchange, { event, emphasis }: Arrow): string {
-  if (event.type !== 'message' || emphasis === 'selected') return String(event.id);
+function waveOf({ parts }: SequenceExchange, { event }: Arrow): string {
+  if (event.type !== 'message') return String(event.id);
   const { message, term, index, count, effect, at } = event;
   return [parts.findIndex(({ to }) => at <= to), message, term, message === 'commit' ? 0 : index, count, effect].join();
 }
@@ -68,7 +68,7 @@ function requestLabel(
   const labelled = delivered.length > 0 ? delivered : wave;
   const last = labelled.at(-1);
   if (last === undefined) return;
-  const { event, emphasis } = last;
+  const { event } = last;
   const names = labels.plain.event(event, exchange);
   const texts = delivered.length > 0 ? names : names.map(labels.lost);
   const isClient = event.type !== 'message';
@@ -80,8 +80,8 @@ function requestLabel(
       texts,
       anchors: isClient ? clientAnchors(context, arrow) : messageAnchors(context, arrow),
       colour: delivered.length > 0 ? arrow.colour : palette.fault,
-      font: isClient || emphasis === 'selected' ? 'bold' : 'plain',
-      rank: emphasis === 'selected' || (isClient && isImportant) ? RANK.selected : usualRank,
+      font: isClient ? 'bold' : 'plain',
+      rank: isClient && isImportant ? RANK.selected : usualRank,
       within: isClient ? undefined : [left, right],
       group,
       id: arrow.event.id,
