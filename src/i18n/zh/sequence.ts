@@ -105,7 +105,7 @@ export const sequence: typeof english = {
     deletesFrom: (index) => `删除条目 ${index} 及之后`,
     has: (index) => `已有条目 ${index}`,
     mismatch: (index) => `拒绝：条目 ${index} 不匹配`,
-    laterTerm: (term) => `回复：已是任期 ${term}`,
+    laterTerm: (term) => `响应：已是任期 ${term}`,
     refusals: { voted: '已投过票', newerLog: '日志太旧', hearsLeader: '已有 Leader', laterTerm: '任期过时' },
     because: (text, reason) => `${text}：${reason}`,
     noResponse: '尚无响应',
