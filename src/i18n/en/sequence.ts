@@ -91,11 +91,12 @@ export const sequence = {
     shortPhases: { answered: 'Reply', confirmingRead: 'Confirm', reading: 'Reply' },
     repairs: {
       overwrite: (names: readonly string[]) => `The leader overwrites conflicting entries on ${list(names)}`,
+      snapshot: (names: readonly string[]) => `The leader sends a snapshot to ${list(names)}`,
       catchUp: (names: readonly string[]) => `The leader sends the missing entries to ${list(names)}`,
       contact: (names: readonly string[]) =>
         `${list(names)} ${names.length === 1 ? 'hears from the leader and follows' : 'hear from the leader and follow'} it`,
     },
-    shortRepairs: { overwrite: 'Log repair', catchUp: 'Catch-up', contact: 'Members follow the leader' },
+    shortRepairs: { overwrite: 'Log repair', snapshot: 'Snapshot', catchUp: 'Catch-up', contact: 'Members follow the leader' },
     later: (duration: string) => `${duration} later`,
     key: { fsync: 'on disk', commit: 'committed', lost: 'lost', path: 'decided the outcome' },
     down: 'down',
@@ -112,6 +113,9 @@ export const sequence = {
     laterTerm: (term: number) => `reply: the term is ${term}`,
     refusals: { voted: 'already voted', newerLog: 'log too old', hearsLeader: 'has a leader', laterTerm: 'old term' },
     because: (text: string, reason: string) => `${text}: ${reason}`,
+    removed: 'removed',
+    refused: (command: string) => `${command} (refused)`,
+    watchEvent: 'watch event',
     noResponse: 'no response yet',
     keys: (count: number) => (count === 0 ? 'not found' : `${count} ${count === 1 ? 'key' : 'keys'}`),
   },

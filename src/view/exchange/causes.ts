@@ -65,7 +65,7 @@ export function causeOf(index: SequenceIndex, event: SequenceEvent): SequenceEve
     case 'message':
       return causeOfMessage(past, event);
     case 'response':
-      return causeOfResponse(past, event);
+      return causeOfResponse(past, event, index.recording.environment.diskSync);
     case 'role':
       return causeOfRole(past, event);
     case 'append':
@@ -137,15 +137,17 @@ function causeOfMessage(past: Past, event: MessageEvent): SequenceEvent | undefi
 
 const isReadConfirmation = messageOf(['heartbeatAck'], ({ carriesRead }) => carriesRead);
 
+/** @param syncTime a member may wait this long between a commit and its apply */
 function causeOfResponse(
   past: Past,
   { call, at }: Extract<SequenceEvent, { readonly type: 'response' }>,
+  syncTime: number,
 ): SequenceEvent | undefined {
   const isOwnRequest: Test = (each) => each.type === 'request' && each.call === call;
   const isAwaited: Test = (each) => isOwnRequest(each) || isReadConfirmation(each) || messageOf(['readIndexAnswer', 'other'])(each);
   return (
     past.recentArrival((each) => isAwaited(each) && 'arrivesAt' in each && each.arrivesAt === at) ??
-    past.mark(PAUSE, ({ type }) => type === 'commit') ??
+    past.mark(syncTime, ({ type }) => type === 'commit') ??
     past.arrival(isOwnRequest)
   );
 }

@@ -66,8 +66,18 @@ function topicOfCall(source: ExchangeSource, call: number, subject: number): Exc
   const end = Math.max(MAX_CALL_EVENTS, ids.indexOf(subject) + 1);
   const own = ids.slice(0, end).slice(-MAX_CALL_EVENTS);
   const request = requestOperationOf([...frame.operations, ...frame.phaseTable.values()].reverse(), call);
-  const events = [...own.map((id) => sequenceEventAt(index, id)), ...(request === undefined ? [] : entryEventsOf(source, request))];
+  const work = request?.entry === undefined ? handoverIn(source, call, own) : entryEventsOf(source, request);
+  const events = [...own.map((id) => sequenceEventAt(index, id, live)), ...work];
   return { events: events.filter(({ at }) => at <= live).sort((a, b) => a.id - b.id), prelude: [], request };
+}
+
+/** The election that a request for a leadership transfer has caused. Thesis §3.10. */
+function handoverIn({ index }: ExchangeSource, call: number, [first = 0]: readonly number[]): readonly SequenceEvent[] {
+  const action = index.recording.actions.get(index.orderOfCall.get(call) ?? -1);
+  if (action?.type !== 'call' || action.request.type !== 'moveLeader') return [];
+  const next = index.subjects.ids[positionOfId(index.subjects.ids, first + 1)];
+  const event = next === undefined ? undefined : sequenceEventAt(index, next);
+  return event !== undefined && isRole(event, 'leader') ? [event] : [];
 }
 
 /** The append of a write's entry, and then its commit or its deletion. */

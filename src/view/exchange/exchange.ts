@@ -70,10 +70,9 @@ function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: S
   };
 }
 
-/** A held message has no end, and counts only with its sending. */
+/** A message that a fault has held or delayed counts only with its sending, so that its wait becomes a pause. */
 function endOf({ columns }: SequenceIndex, id: number): number {
-  const end = columns.end[id] ?? 0;
-  return Number.isFinite(end) ? end : (columns.at[id] ?? 0);
+  return (columns.effect[id] === 0 ? columns.end[id] : columns.at[id]) ?? 0;
 }
 
 /** The part of a range that its events use. */

@@ -18,9 +18,9 @@ interface VoterCount {
   readonly voters: number;
 }
 
-/** What a leader does for some members: it overwrites entries, sends those that they lack, or only makes itself known. */
+/** What a leader does for some members: it overwrites entries, sends a snapshot or the entries that they lack, or only makes itself known. */
 export interface Repair {
-  readonly type: 'overwrite' | 'catchUp' | 'contact';
+  readonly type: 'overwrite' | 'snapshot' | 'catchUp' | 'contact';
   readonly members: readonly number[];
 }
 
@@ -35,6 +35,8 @@ export interface ExchangeFacts {
   readonly deletedWrites: ReadonlyMap<number, readonly string[]>;
   /** By the id of a response. */
   readonly results: ReadonlyMap<number, CommandResult>;
+  /** These members had been removed from the cluster when the last part began. */
+  readonly removed: readonly number[];
   /** The request that has no response yet. */
   readonly openRequest: SequenceEvent | undefined;
 }
@@ -52,6 +54,7 @@ export function factsOf(
     counts: new Map([...acknowledgementCount(topic, events), ...voteCounts(source, topic, events)]),
     deletedWrites: deletedWritesIn(source, events),
     results: resultsIn(source, events),
+    removed: removedAt(source, parts.at(-1)?.from ?? 0),
     openRequest: last?.type === 'request' ? last : undefined,
   };
 }
@@ -61,16 +64,17 @@ function repairOf(topic: ExchangeTopic): Repair | undefined {
   if (isAboutCall(topic) || events.some((event) => event.type === 'role' && event.role !== 'follower')) return undefined;
   const repaired = {
     overwrite: events.flatMap((event) => (event.type === 'truncate' ? event.member : [])),
-    catchUp: events.flatMap(receiverOfEntries),
+    snapshot: events.flatMap((event) => (event.type === 'snapshot' ? event.member : [])),
+    catchUp: events.flatMap((event) => (event.type === 'message' && event.message === 'append' ? event.to : [])),
     contact: events.flatMap((event) => (isRole(event, 'follower') && event.leader !== 0 ? event.member : [])),
   };
-  const type = (['overwrite', 'catchUp', 'contact'] as const).find((each) => repaired[each].length > 0);
+  const type = (['overwrite', 'snapshot', 'catchUp', 'contact'] as const).find((each) => repaired[each].length > 0);
   return type && { type, members: [...new Set(repaired[type])].sort((a, b) => a - b) };
 }
 
-function receiverOfEntries(event: SequenceEvent): readonly number[] {
-  if (event.type === 'snapshot') return [event.member];
-  return event.type === 'message' && event.message === 'append' ? [event.to] : [];
+function removedAt({ frame }: ExchangeSource, time: number): readonly number[] {
+  const period = frame.clusterFacts.periods.findLast(({ from }) => from <= time);
+  return period?.conditions.flatMap((condition, i) => (condition === 'removed' ? i + 1 : [])) ?? [];
 }
 
 /** The election of the winner, or else of the member that came furthest. */
@@ -84,8 +88,10 @@ function electionOf({ frame }: ExchangeSource, { events }: ExchangeTopic): Track
 
 function phasesIn(source: ExchangeSource, topic: ExchangeTopic, parts: readonly TimeRange[]): readonly ExchangePhase[] {
   const { frame, live } = source;
-  const operation = topic.request ?? electionOf(source, topic);
-  if (operation === undefined || !hasPhases(frame, operation)) return [];
+  const operation = [topic.request, electionOf(source, topic)].find((each) => each !== undefined && hasPhases(frame, each));
+  const hasReachedNoMember =
+    isAboutCall(topic) && topic.events.every((event) => event.type !== 'request' || event.loss !== undefined);
+  if (operation === undefined || hasReachedNoMember) return [];
   const end = parts.at(-1)?.to ?? 0;
   const begun = phasesOf(frame, operation).flatMap(({ phase, from }) => (from === undefined || from > live ? [] : { phase, from }));
   const splitAt = topic.prelude.find(isCampaign)?.at;

@@ -13,6 +13,7 @@ import type { Run } from '../../../src/workers/index.ts';
 import { seedsOf } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { DIAGRAM_RUNS, typedRun } from '../../ui/regions/diagramRuns.ts';
+import { openCluster } from '../../ui/regions/headline/typedCluster.ts';
 import { randomRun } from '../changes/randomRuns.ts';
 
 function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): SequenceExchange {
@@ -102,6 +103,33 @@ describe('an exchange', () => {
     await run.advanceTo(run.live() + 400_000);
     expect(exchangeOf(run)).toMatchObject({ openRequest: undefined, parts: [{}, {}] });
     expect(exchangeOf(run).events.at(-1)).toMatchObject({ type: 'abort', outcome: 'timeout' });
+  });
+
+  it('turns the wait of held messages into a pause', async () => {
+    const run = await typedRun([
+      ['fault hold MsgAppResp all', 0.05],
+      ['put a 1', 0.5],
+      ['fault release', 0.3, 2],
+    ]);
+    expect(exchangeOf(run).parts.map(({ from, to }) => to - from < 100_000)).toEqual([true, true]);
+  });
+
+  it('has no phases for a request that has reached no member', async () => {
+    const run = await typedRun([
+      ['fault stop 1', 0.05],
+      ['put a 1', 0.5],
+    ]);
+    expect(exchangeOf(run)).toMatchObject({ phases: [], openRequest: { loss: { cause: 'stopped' } } });
+  });
+
+  it('knows a removed member, and shows the election that a handover causes', async () => {
+    const { run, type, idOf } = openCluster(5);
+    await type('member list');
+    await type(`member remove ${idOf('n5')}`);
+    await type(`move-leader ${idOf('n2')}`, 0.3, 3);
+    expect(exchangeOf(run).removed).toEqual([5]);
+    expect(pathOf(exchangeOf(run))).toEqual(expect.arrayContaining(['timeoutNow', 'voteGranted']));
+    expect(phasesOf(exchangeOf(run))).toEqual(['vote', 'leader']);
   });
 
   it('shows a selected event, even an idle heartbeat', async () => {

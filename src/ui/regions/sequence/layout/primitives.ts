@@ -52,6 +52,9 @@ export interface PlainLabels {
   event(event: SequenceEvent, exchange: SequenceExchange): readonly string[];
   later(duration: string): string;
   readonly noResponse: string;
+  readonly removed: string;
+  /** @param command a request that a stopped member has refused */
+  refused(command: string): string;
   readonly key: Readonly<Record<'fsync' | 'commit' | 'lost' | 'path', string>>;
 }
 

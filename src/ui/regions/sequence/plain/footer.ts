@@ -37,16 +37,30 @@ export function layoutFooter(context: LayoutContext, pauses: PlainGeometry['paus
     addText([duration(range.to - range.from)], plot.x + plot.width, 1, palette.muted);
   addText([formatClock(range.from)], 8, 0, palette.muted);
 
-  let left = plot.x + 0.2 * plot.width;
-  for (const { text, sampleAt } of keyItems(context)) {
-    const itemWidth = 1.5 * fontSize + measure(text, 'plain');
-    const start = [left, ...taken.map(({ right }) => right + fontSize)]
-      .sort((a, b) => a - b)
-      .find((x) => x >= left && isFree(x, x + itemWidth));
-    if (start === undefined) continue;
-    frame.push(sampleAt(start + 0.55 * fontSize, y));
-    frame.push({ type: 'text', x: start + 1.5 * fontSize, y, text, font: 'plain', colour: palette.muted });
-    left = start + itemWidth + fontSize;
+  layoutKey(context, widestGap(taken, width, 2 * fontSize), y);
+}
+
+/** @param margin is kept from everything that is taken */
+function widestGap(taken: readonly Extent[], width: number, margin: number): Extent {
+  const sorted = taken.toSorted((a, b) => a.left - b.left);
+  const gaps = [...sorted, undefined].map((next, i) => ({
+    left: (sorted[i - 1]?.right ?? 0) + margin,
+    right: next === undefined ? width - 8 : next.left - margin,
+  }));
+  return gaps.reduce((widest, gap) => (gap.right - gap.left > widest.right - widest.left ? gap : widest));
+}
+
+/** The key stays in one piece, so that no duration is read as one of its items. */
+function layoutKey(context: LayoutContext, room: Extent, y: number): void {
+  const { frame, palette, measure, fontSize } = context;
+  const widthOf = (items: readonly KeyItem[]) =>
+    items.reduce((sum, { text }) => sum + 2.5 * fontSize + measure(text, 'plain'), -fontSize);
+  const items = keyItems(context).filter((_, i, all) => widthOf(all.slice(0, i + 1)) <= room.right - room.left);
+  let x = (room.left + room.right - widthOf(items)) / 2;
+  for (const item of items) {
+    frame.push(item.sampleAt(x + 0.55 * fontSize, y));
+    frame.push({ type: 'text', x: x + 1.5 * fontSize, y, text: item.text, font: 'plain', colour: palette.muted });
+    x += widthOf([item]) + fontSize;
   }
 }
 

@@ -5,6 +5,8 @@ import { clientCapacity, shareLastRow, stackRows } from '../layout/rows.ts';
 import { type DiagramGeometry, NARROW } from '../layout/sheet.ts';
 
 export interface PlainGeometry extends DiagramGeometry {
+  /** The time at the right edge. */
+  readonly endTime: number;
   /** The middle of each pause, and its duration. */
   readonly pauses: readonly { readonly x: number; readonly duration: number }[];
 }
@@ -70,7 +72,10 @@ export function plainGeometry(input: DiagramInput, exchange: SequenceExchange): 
   }
 
   const pauses = parts.slice(1).map(({ from }, i) => ({ x: xOf(from) - pauseWidth / 2, duration: from - (parts[i]?.to ?? 0) }));
-  return { plot, rows, pitch, xOf, pauses };
+  const { from = 0, to = 0 } = parts.at(-1) ?? {};
+  const timePerPx = (to - from) / Math.max(1, xOf(to) - xOf(from));
+  const endTime = to + Math.max(1, (plot.x + plot.width - xOf(to)) * timePerPx);
+  return { plot, rows, pitch, xOf, pauses, endTime };
 }
 
 function sumOf(numbers: readonly number[]): number {

@@ -16,12 +16,14 @@ export function layoutExchange(input: DiagramInput, exchange: SequenceExchange):
   const geometry = plainGeometry(input, exchange);
   // The deciding path is already strong, so a selection fades nothing.
   const highlight = input.highlight && { ...input.highlight, cone: undefined };
-  const context = createLayoutContext({ ...input, highlight }, geometry);
+  // A message that is still held, or very slow, ends at the edge of the plot.
+  const live = Math.min(input.live, geometry.endTime);
+  const context = createLayoutContext({ ...input, highlight, live }, geometry);
   const laneEvents = exchange.events.filter((event) => !isTransfer(event));
   layoutPhases(context, exchange.phases);
   if (exchange.repair !== undefined) layoutTitle(context, context.labels.plain.repair(exchange.repair));
   layoutPauses(context, geometry.pauses);
-  layoutRoles(context);
+  layoutRoles(context, exchange);
   layoutFaults(context, laneEvents);
   layoutPlainMarks(context, exchange, laneEvents);
   layoutWaves(context, exchange, exchange.events.filter(isTransfer));
@@ -43,7 +45,7 @@ function layoutPauses({ rows, palette, scale, layers, occupancy }: LayoutContext
 }
 
 /** A follower's lane is a plain line. Every other role has its style and its name. */
-function layoutRoles(context: LayoutContext): void {
+function layoutRoles(context: LayoutContext, { removed }: SequenceExchange): void {
   const { rows, plot, range, palette, layers, frame, labels, scale, xOf } = context;
   const right = plot.x + plot.width;
   const segments = context.segments.filter(({ from, to }) => from <= range.to && to >= range.from);
@@ -53,6 +55,10 @@ function layoutRoles(context: LayoutContext): void {
   for (const { y, name, lanes } of rows) {
     frame.push({ type: 'text', x: 8, y, text: name, font: 'bold', colour: palette.foreground });
     context.occupancy.addLane(y);
+    if (removed.includes(lanes[0] ?? 0)) {
+      layoutRemovedLane(context, y);
+      continue;
+    }
     const own = segments.filter(({ member }) => member === lanes[0]);
     const plainLine = (from: number, to: number) =>
       layers.lanes.push({ type: 'line', from: { x: from, y }, to: { x: to, y }, width: scale, colour: palette.rule });
@@ -74,6 +80,15 @@ function layoutRoles(context: LayoutContext): void {
       context.labelRequests.push({ texts: labels.plain.role(segment), anchors, colour, font: 'bold', rank: RANK.term });
     }
   }
+}
+
+/** A removed member may run for a moment longer, but its role no longer counts. */
+function layoutRemovedLane(context: LayoutContext, y: number): void {
+  const { plot, palette, labels, scale } = context;
+  const right = plot.x + plot.width;
+  context.layers.lanes.push(...roleLine('stopped', plot.x, right, y, palette.muted, scale));
+  const anchors = anchorsOnLane(context, y, plot.x, right);
+  context.labelRequests.push({ texts: [labels.plain.removed], anchors, colour: palette.muted, font: 'bold', rank: RANK.term });
 }
 
 /** The playhead is drawn only while it is inside the exchange. The arrows and marks after it are pale. */

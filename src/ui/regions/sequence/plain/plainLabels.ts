@@ -26,6 +26,8 @@ export function plainLabels(messages: Messages, nameOf: (member: number) => stri
       detailed(event),
     later: texts.later,
     noResponse: texts.noResponse,
+    removed: texts.removed,
+    refused: texts.refused,
     key: texts.key,
   };
 }
@@ -73,6 +75,7 @@ function otherLabels(
   const count = counts.get(event.id);
   switch (event.type) {
     case 'response': {
+      if (event.outcome === 'stream' && event.text.startsWith('watch') && !path.has(event.id)) return [texts.watchEvent];
       const result = results.get(event.id);
       if (result?.type !== 'get') return undefined;
       const { pair } = result;

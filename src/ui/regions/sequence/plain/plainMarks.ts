@@ -39,8 +39,9 @@ export function layoutPlainMarks(context: LayoutContext, exchange: SequenceExcha
 
 /** An event without a mark is told by its arrow, or by the style of its lane. */
 function hasMark(exchange: SequenceExchange, event: LaneEvent, texts: readonly string[]): boolean {
-  const { events, path, phases } = exchange;
+  const { events, path, phases, repair } = exchange;
   const isAboutEntry = event.type === 'fsync' || event.type === 'commit';
+  if (isAboutEntry && repair !== undefined && !repair.members.includes(event.member)) return false;
   if (isAboutEntry && !path.has(event.id) && (isBusy(exchange) || phases.some(({ phase }) => phase === 'leader'))) return false;
   switch (event.type) {
     case 'role':

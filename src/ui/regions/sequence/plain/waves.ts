@@ -16,6 +16,7 @@ export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, 
   const waves = new Map<string, Arrow[]>();
   for (const arrow of arrows.sort((a, b) => Number(isStrong(a)) - Number(isStrong(b)))) {
     addLine(context, arrow, isStrong(arrow) ? STRONG_LINE : QUIET_LINE);
+    if (isStrong(arrow)) keepLabelsOff(context, arrow);
     if (arrow.ending === 'lost') {
       layers.marks.push({ type: 'slash', ...arrow.to, size: 11 * scale, colour: palette.fault });
       occupancy.addBox(boxAround(arrow.to, 7 * scale));
@@ -24,12 +25,21 @@ export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, 
     waves.set(key, [...(waves.get(key) ?? []), arrow]);
   }
   connectPath(context, arrows.filter(isStrong));
-  const labelsAll = !isBusy(exchange);
+  // A repair is told by the repaired members' own messages.
+  const isRelevant = ({ event }: Arrow) =>
+    exchange.repair === undefined
+      ? !isBusy(exchange)
+      : event.type === 'message' && event.message === 'ack' && exchange.repair.members.includes(event.from);
   for (const [key, wave] of waves) {
     const isImportant = wave.some((arrow) => isStrong(arrow) || arrow.emphasis === 'selected');
-    if (isImportant || labelsAll) requestLabel(context, exchange, key, wave, isImportant);
+    if (isImportant || wave.some(isRelevant)) requestLabel(context, exchange, key, wave, isImportant);
   }
   requestWaitingLabel(context, exchange);
+}
+
+/** A strong arrow counts as three lines, so that a label rather crosses a quiet one. */
+function keepLabelsOff({ occupancy }: LayoutContext, { from, to }: Arrow): void {
+  for (const offset of [-3, 3]) occupancy.addLine({ x: from.x, y: from.y + offset }, { x: to.x, y: to.y + offset });
 }
 
 /** Whether a reply counts towards the majority that the `last` one completes. */
@@ -70,11 +80,14 @@ function requestLabel(
   if (last === undefined) return;
   const { event } = last;
   const names = labels.plain.event(event, exchange);
-  const texts = delivered.length > 0 ? names : names.map(labels.lost);
+  const isRefused = event.type === 'request' && event.loss?.cause === 'stopped';
+  const texts = delivered.length > 0 ? names : names.map(isRefused ? labels.plain.refused : labels.lost);
   const isClient = event.type !== 'message';
   const usualRank = isImportant ? RANK.term : RANK.major;
-  const left = Math.min(...labelled.map(({ from }) => from.x)) - context.fontSize;
-  const right = Math.max(...labelled.map(({ to }) => to.x)) + context.fontSize;
+  const left = Math.min(...labelled.map(({ from }) => from.x));
+  const right = Math.max(...labelled.map(({ to }) => to.x));
+  // The label of a narrow wave has to stand beside it.
+  const inset = right - left > 8 * context.fontSize ? context.fontSize : -context.fontSize;
   for (const arrow of labelled.toReversed()) {
     context.labelRequests.push({
       texts,
@@ -82,7 +95,7 @@ function requestLabel(
       colour: delivered.length > 0 ? arrow.colour : palette.fault,
       font: isClient ? 'bold' : 'plain',
       rank: isClient && isImportant ? RANK.selected : usualRank,
-      within: isClient ? undefined : [left, right],
+      within: isClient ? undefined : [left + inset, right - inset],
       group,
       id: arrow.event.id,
     });
