@@ -103,7 +103,7 @@ steps:
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "n1 steps down again and again", zh: "n1 一次又一次退位"}
         isRight: true
-        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (hollow bars) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（空心条），每次都用更大的任期迫使它退位。"}
+        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (hollow bar) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（空心条），每次都用更大的任期迫使它退位。"}
       - text: {en: "n3 takes over as the leader", zh: "n3 取代 n1"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."

@@ -3,7 +3,8 @@ import { deepEqual } from '../../base/index.ts';
 import { absenceOf, leaderWithQuorum } from '../availability/index.ts';
 import type { ClusterPeriod, LinkCondition, MemberCondition } from '../frame/clusterPeriod.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { membershipStatusOf } from '../frame/membership.ts';
+import { cutLinksAmong } from '../frame/links.ts';
+import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { networkOf } from '../frame/networkShape.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 
@@ -33,9 +34,9 @@ function linkConditionOf(frame: Frame, member: number): LinkCondition {
   if (shape.type === 'oneWay' && shape.member === member) return { type: shape.canOnly === 'send' ? 'onlySends' : 'onlyReceives' };
   const group = shape.type === 'groups' ? shape.groups.find((each) => each.includes(member)) : undefined;
   if (group !== undefined && !hasQuorum(frame.config, group)) return { type: 'cutOff' };
-  if (shape.type === 'joinedByLink' || shape.type === 'joinedByMember')
-    return shape.sides.some((side) => side.includes(member)) ? { type: 'someLinks' } : WHOLE;
-  const cuts = shape.otherCuts.filter((link) => link.includes(member));
+  const isJoined = shape.type === 'joinedByLink' || shape.type === 'joinedByMember';
+  const shownCuts = isJoined ? cutLinksAmong(frame.cut, presentOrdinals(frame)) : shape.otherCuts;
+  const cuts = shownCuts.filter((link) => link.includes(member));
   const [peer, ...otherPeers] = new Set(cuts.map(([from, to]) => (from === member ? to : from)));
   if (peer === undefined) return WHOLE;
   if (otherPeers.length > 0) return { type: 'someLinks' };

@@ -52,7 +52,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
     needed: <QuorumStatus />,
     changes: <Changes />,
     timeline: (
-      <TimelineChart form="block">
+      <TimelineChart form="compact">
         <MemberRolesA11y />
         <EventsA11y />
       </TimelineChart>

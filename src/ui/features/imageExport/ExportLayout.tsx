@@ -79,7 +79,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
         <div className={styles.left}>
           {headline}
           <StopLayout size={VIEWPORT_SIZES.stop} />
-          {isAboutTimeline && <TimelineChart form="block" />}
+          {isAboutTimeline && <TimelineChart form="compact" />}
         </div>
       )}
       {layout === 'whole' && (
@@ -120,7 +120,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
       {((layout === 'whole' && hasTimeline) || layout === 'timeline') && (
         <div className={styles.time}>
           <AnnotationLabel brief={layout === 'whole'} trailingMargin={hasChart ? 0 : TRAILING_MARGIN} />
-          {hasChart ? <TimelineChart form="block" /> : <Scrubber excerpt={excerpt} />}
+          {hasChart ? <TimelineChart form={layout === 'whole' ? 'compact' : 'block'} /> : <Scrubber excerpt={excerpt} />}
         </div>
       )}
     </div>

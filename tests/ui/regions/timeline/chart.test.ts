@@ -128,6 +128,11 @@ test.each([
   expect(lanes.map(({ links }) => links[0]?.condition.type ?? 'whole')).toEqual(expected);
 });
 
+test('one cut link among three members is named', async () => {
+  const run = await typedRun([['fault cut 1-2', 3]], {}, 3);
+  expect(textsOf(run)).toEqual(expect.arrayContaining(['link to n2 cut, 3 s', 'link to n1 cut, 3 s']));
+});
+
 test('a dense chart counts every request, and says what it has merged', () => {
   const summary = repeated(summaryOf(chaosRun(5, 30)), 20);
   const requests = summary.outages.flatMap(({ from, to }, i) => ({

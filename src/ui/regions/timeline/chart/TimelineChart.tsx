@@ -45,10 +45,10 @@ export interface SharedAxis {
 
 interface TimelineChartProps {
   /**
-   * `view` fills its box above the scrubber, and `pane` a box in a comparison. `phone` and `block` have a height of their own, and
-   * take the scrubber's place.
+   * `view` fills its box above the scrubber, and `pane` a box in a comparison. The others take the scrubber's place, and have a
+   * height of their own. `compact` leaves the most room to other regions.
    */
-  readonly form: 'view' | 'pane' | 'phone' | 'block';
+  readonly form: 'view' | 'pane' | 'phone' | 'block' | 'compact';
   readonly sharedAxis?: SharedAxis;
   readonly children?: ReactNode;
 }
@@ -63,7 +63,7 @@ export function TimelineChart({ form, sharedAxis, children }: TimelineChartProps
   const frameOf = (shown: Run) => disclosedFrame(shown, disclosure);
   const endOf = (shown: Run) => sharedAxis?.end ?? frameOf(shown).time;
   const memberCount = useRunState(() => frameOf(run).members.length);
-  const replacesScrubber = form === 'phone' || form === 'block';
+  const replacesScrubber = form !== 'view' && form !== 'pane';
   const hasBranches = useBranchCount() !== undefined && future;
   const hasAnnotations = useHasAnnotations() && form !== 'pane';
   const hasWorkload = useRunState(() => run.timeline().workload !== undefined) && replacesScrubber;

@@ -59,7 +59,7 @@ export function layoutClusterRow(figure: ChartFigure, outages: readonly Outage[]
         figure,
         texts,
         within(
-          inset(bar, PADDING),
+          inset(bar, PADDING / 2),
           taken.filter((each) => each !== bar),
         ),
         middle,
