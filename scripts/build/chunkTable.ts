@@ -26,6 +26,8 @@ export const PAGE_CHUNKS: readonly Tier[] = [
         'regions/stage/canvas/startPainter.ts',
         'regions/stage/flightLabels/FlightLabels.tsx',
         'regions/stage/menus/StageMenus.tsx',
+        // Fetching it on demand would take longer than drawing it.
+        'regions/timeline/chart/TimelineView.tsx',
       ),
       lessons: [
         ...ui(

@@ -63,7 +63,7 @@ export interface RunSummary {
 }
 
 const SHOWN_ELSEWHERE: ReadonlySet<TimelineEvent['kind']> = new Set([
-  ...(['call', 'crash', 'restart', 'shutdown', 'pause', 'resume'] as const),
+  ...(['crash', 'restart', 'shutdown', 'pause', 'resume'] as const),
   ...(['cut', 'heal', 'wall', 'unwall'] as const),
 ]);
 
@@ -77,8 +77,15 @@ export interface SummaryOptions {
 export function summarizeRun(timeline: Timeline, frame: Frame, options: SummaryOptions): RunSummary {
   const end = frame.time;
   const { periods } = frame.clusterFacts;
-  const events = timeline.events.filter(({ time }) => time <= end);
-  const firstFaultAt = events.find(({ fault }) => fault)?.time ?? Number.POSITIVE_INFINITY;
+  const requests: RequestSummary[] = [];
+  const actions: TimelineEvent[] = [];
+  for (const event of timeline.events) {
+    if (event.time > end) break;
+    if (event.kind !== 'call') actions.push(event);
+    const request = event.text === '' ? undefined : requestOf(frame, event, options);
+    if (request !== undefined) requests.push(request);
+  }
+  const firstFaultAt = actions.find(({ fault }) => fault)?.time ?? Number.POSITIVE_INFINITY;
   const lanes: readonly LaneSummary[] = frame.members.map(({ name, ordinal }) => ({
     name,
     states: statesOf(
@@ -92,12 +99,12 @@ export function summarizeRun(timeline: Timeline, frame: Frame, options: SummaryO
   const splitTerms = splitTermsOf(lanes);
   return {
     end,
-    requests: events.flatMap((event) => requestOf(frame, event, options) ?? []),
+    requests,
     outages: spansOf(periods, end, ({ hasLeader }) => hasLeader)
       .filter(({ value }) => !value)
       .map(({ from, to }) => ({ from, to, isStartup: from === 0 && to <= firstFaultAt, splitTerm: splitTerms.get(to) })),
     lanes,
-    otherActions: events.filter(({ kind }) => !SHOWN_ELSEWHERE.has(kind)),
+    otherActions: actions.filter(({ kind }) => !SHOWN_ELSEWHERE.has(kind)),
   };
 }
 
@@ -173,7 +180,7 @@ function requestOf(
   { call, text, time: from }: TimelineEvent,
   { exampleCalls, tellsEffects }: SummaryOptions,
 ): RequestSummary | undefined {
-  if (call === undefined || call <= exampleCalls || text === '') return undefined;
+  if (call === undefined || call <= exampleCalls) return undefined;
   const { byCall, log } = frame.callIndex;
   const own = byCall.get(call)?.result;
   const open = log.open.get(call);

@@ -121,6 +121,9 @@ test('two branches are compared side by side on one clock, and the list switches
   await expect(comparison.getByText('Differences at this point: n4')).toBeVisible();
   await expect(lane('n4 crashed at 5.1 s')).toHaveAttribute('data-role', 'stopped');
   await expect(lane('n4 not crashed')).toHaveAttribute('data-role', 'leader');
+  await expect(
+    comparison.getByRole('region', { name: 'n4 crashed at 5.1 s' }).getByRole('list', { name: 'Timeline: Cluster' }),
+  ).toContainText(/00:05\.1.*no leader with a majority/);
   await comparison.getByRole('button', { name: 'Previous step' }).click();
   await expect(comparison.getByText('Identical at this point')).toBeVisible();
   const playheads = comparison.getByRole('slider', { name: 'Timeline' });

@@ -70,14 +70,13 @@ for (const theme of ['light', 'dark'] as const) {
       await sampled(box, 'pixels').toBe(0);
     });
 
-    await test.step("the scrubber has the term's band, and the timeline has it in each member's lane", async () => {
+    await test.step("the scrubber has the term's band, and the timeline has the leader's bar", async () => {
       const scrubber = await boxOf(timeline(page).locator('canvas'));
       await sampled(scrubber, 'columns').toBeGreaterThan(scrubber.width / 10);
       await openView(page, 'timeline');
       const lanes = await boxOf(page.locator('[data-region="lanes"] canvas').first());
-      const height = lanes.height / 3;
-      for (const third of [0, 1, 2])
-        await sampled({ ...lanes, y: lanes.y + third * height, height }, 'columns').toBeGreaterThan(lanes.width / 10);
+      await sampled(lanes, 'columns').toBeGreaterThan(lanes.width / 2);
+      await expect(page.locator('[data-twin="chart"]')).toContainText('leader, term 2');
     });
 
     await test.step('the sequence diagram has arrows between its lifelines', async () => {

@@ -144,7 +144,7 @@ test('a dense chart counts every request, and says what it has merged', () => {
   }));
   const texts = layoutOf({ ...summary, requests }).labels.map(({ text }) => text);
   const countOf = (outcome: string) =>
-    texts.reduce((sum, text) => sum + (text.endsWith(outcome) ? Number(/(\d+) [a-zA-Z ]+$/.exec(text)?.[1] ?? 1) : 0), 0);
+    texts.reduce((sum, text) => sum + (text.endsWith(outcome) ? Number(/^\d+/.exec(text)?.[0] ?? 1) : 0), 0);
   expect(requests.length).toBeGreaterThan(30);
   expect(countOf('OK') + countOf('timed out')).toBe(requests.length);
   expect(texts).toContain(ENGLISH.timeline.merged);

@@ -1,5 +1,5 @@
 /** The timeline chart as text for screen readers: a list for each row, with its latest entries. */
-import { memo, useRef, useState } from 'react';
+import { memo, useDeferredValue, useRef, useState } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import type { RunSummary } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -27,10 +27,13 @@ export const ChartA11y = memo(function ChartA11y() {
     describedAtMs.current = nowMs;
     setDescribedUntil(disclosedFrame(shown, disclosure).time);
   });
+  // The chart is painted first.
+  const isShown = useDeferredValue(true, false);
+  if (!isShown) return undefined;
   return (
     <div className="visually-hidden" data-twin="chart">
       {rowsOf(messages, disclosedSummary(run, disclosure)).map(({ name, entries }) => (
-        <ol key={name} aria-label={name}>
+        <ol key={name} aria-label={messages.timeline.named(messages.chrome.timeline, name)}>
           {entries.map((entry, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two entries may have the same text
             <li key={i}>{entry}</li>

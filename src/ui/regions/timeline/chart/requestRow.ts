@@ -78,12 +78,15 @@ function lineOf({ top, bottom }: Band, line: number, lineCount: number): Band {
   return { top: bottom - (line + 1) * height, bottom: bottom - line * height };
 }
 
-/** Divides the requests at the longest pauses between them. */
+/** Divides the requests at the longest pauses between them. Of many requests, those that look continuous stay together. */
 function initialGroups(figure: ChartFigure, requests: readonly RequestSummary[]): readonly Group[] {
-  const pauses = requests.map(({ from }, index) => ({
-    index,
-    length: from - (requests[index - 1]?.from ?? Number.MIN_SAFE_INTEGER),
-  }));
+  const { plot } = figure;
+  const minPause = requests.length > MAX_GROUPS ? (MAX_DOT_WIDTH * (plot.to - plot.from)) / widthOf(plot) : 0;
+  const pauses: { readonly index: number; readonly length: number }[] = [];
+  requests.forEach(({ from }, index) => {
+    const length = from - (requests[index - 1]?.from ?? Number.MIN_SAFE_INTEGER);
+    if (length >= minPause) pauses.push({ index, length });
+  });
   const starts = pauses
     .sort((a, b) => b.length - a.length)
     .slice(0, MAX_GROUPS)
@@ -187,7 +190,7 @@ function draw(figure: ChartFigure, { group, text, label }: Placed, line: Band): 
   for (const request of group.requests) {
     const { left, right } = extentOf(figure.plot, request);
     const last = underlines.at(-1);
-    if (last !== undefined && left <= last.right)
+    if (last !== undefined && left <= last.right + 1)
       underlines[underlines.length - 1] = { ...last, right: Math.max(last.right, right) };
     else underlines.push({ kind: 'duration', tone, left, right: Math.max(right, left + MIN_BAR_WIDTH), ...band });
   }

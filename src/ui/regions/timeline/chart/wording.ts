@@ -50,5 +50,6 @@ export function requestGroupForms(texts: Texts, requests: readonly RequestSummar
   const mixed = requests.some(hasFailed) ? texts.outcomeCount(requests.length, texts.notOk) : all;
   const short = counts.size === 1 ? listOf() : mixed;
   for (const { effect } of requests) if (effect === 'lost') count(texts.effects.lost);
-  return [texts.named(all, listOf()), listOf(), short];
+  const [only = ''] = counts.keys();
+  return [texts.named(all, counts.size === 1 ? only : listOf()), listOf(), short];
 }
