@@ -26,7 +26,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const comparison = useComparison(pair, sameActions !== undefined, violation);
   const axis = useSharedAxis(comparison);
   const isPhone = useArrangement((shown) => shown.isPhone);
-  const [phonePart, setPhonePart] = useState<PanePart>('stage');
+  const [phonePart, setPhonePart] = useState<PanePart>('timeline');
   const close = () => overlay.getState().close('compare');
   const dialog = useModal();
   const isOpen = typeof comparison === 'object';
@@ -46,7 +46,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
       </header>
       {isOpen && sameActions !== undefined && <OutcomeSummary comparison={comparison} adjustments={sameActions} />}
       {isOpen && violation !== undefined && <RestoredSummary comparison={comparison} violation={violation} />}
-      <div className={styles.halves}>
+      <div className={styles.halves} data-scrolls={(isPhone && phonePart === 'stage') || undefined}>
         {isOpen &&
           axis !== undefined &&
           comparison.playback.runs.map((run, i) => (
