@@ -18,7 +18,7 @@ interface VoterCount {
   readonly voters: number;
 }
 
-/** What a leader does for some members: it overwrites entries, sends a snapshot or the entries that they lack, or only makes itself known. */
+/** A leader overwrites some members' entries, sends them a snapshot or missing entries, or only makes itself known. */
 export interface Repair {
   readonly type: 'overwrite' | 'snapshot' | 'catchUp' | 'contact';
   readonly members: readonly number[];
