@@ -168,9 +168,10 @@ function statesOf(segments: readonly LaneSegment[], conditions: readonly ValueSp
   return states;
 }
 
-/** A removed member keeps its role for as long as it runs. */
+/** A removed member may run for a moment longer, but its role no longer counts. */
 function stateOf(role: LaneSegment['role'], condition: MemberCondition): LaneState {
-  if (role === 'stopped') return condition === 'removed' ? condition : role;
+  if (condition === 'removed') return condition;
+  if (role === 'stopped') return role;
   if (condition === 'paused' || condition === 'blocked') return condition;
   return condition === 'learner' && role === 'follower' ? condition : role;
 }

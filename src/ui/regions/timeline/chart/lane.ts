@@ -114,7 +114,7 @@ export function layoutLane(
 
   for (const { kind, left, right, span } of pieces) {
     if (span.state === 'removed' && kind !== 'merged') continue;
-    const isBlank = !labels.some((label) => label.left >= left && label.right <= right);
+    const isBlank = ![...labels, ...upperLabels].some((label) => overlaps(label, { left, right }));
     figure.marks.push({ kind, left, right, ...bands.bar, term: span.term, isBlank });
   }
 }
@@ -150,7 +150,7 @@ function labelBar({ figure, bands, bars, labels, upperLabels, isCrowded }: Lane,
     (mayStandOutside && bar.kind !== 'preCandidate' && addBeside());
   if (isLabelled) return;
   figure.unlabelled.add(bar.kind);
-  if (bar.kind !== 'absent') addInside([messages.timeline.shortTerms(bar.firstTerm, bar.span.term)], 2);
+  if (bar.kind === 'leader' || bar.kind === 'candidate') addInside([messages.timeline.shortTerms(bar.firstTerm, bar.span.term)], 2);
 }
 
 /** Records a label on its line, and returns whether there is one. */
