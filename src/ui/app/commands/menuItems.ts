@@ -20,5 +20,5 @@ export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContex
         ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
       };
     });
-  return itemsOf(commandsOf(MENUS[menu], context));
+  return itemsOf(commandsOf(MENUS[menu], context).filter(({ isOnlyInPalette }) => !isOnlyInPalette));
 }
