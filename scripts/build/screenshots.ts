@@ -173,8 +173,8 @@ const SCENES: Readonly<Record<string, Scene>> = {
     query: '?preset=paper&seed=1',
     settings: { hall: true },
     async play(page) {
-      await page.click('[data-menu="teach"] > button');
-      await page.getByText(/Figure 2 \(Rules\)|图 2（规则）/).click();
+      await page.click('[data-menu="views"] > button');
+      await page.click('[data-choice="rules"]');
       await page.waitForSelector('section[data-panel="rules"]');
       await evaluate(page, `while (!(${HAS_CANDIDATE})) await run.goToStep('next')`);
     },

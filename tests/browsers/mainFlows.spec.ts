@@ -121,7 +121,8 @@ test('the main flows', async ({ tab, source }) => {
   await test.step('an exported image has the cluster and the fonts', async () => {
     // Under a service worker, Firefox applies the Content-Security-Policy differently to the export's iframe.
     if (source === 'served') expect(await tab.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
-    await chooseMenuItem(tab, 'runs', 'image');
+    await tab.click('[data-action="send"]');
+    await tab.click('button', 'Export image');
     const { width, height } = PNG.sync.read(await saveImage(tab, 'PNG'));
     expect([width, height]).toEqual([1920, 1080]);
     await tab.click('fieldset label', 'Cluster');

@@ -7,7 +7,7 @@ import { expect, type Locator } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { chooseClusterSize, chooseMenuItem, menuButton, openClassSetup, whenAutosaving } from './navigation.ts';
+import { chooseClusterSize, menuButton, openClassSetup, whenAutosaving } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
@@ -85,7 +85,9 @@ test('the notes window controls the presentation, which shows no controls', asyn
 test('PageDown alone goes through a lesson, past its question and on to the next lesson', async ({ page }) => {
   await openUnseeded(page, './');
   await chooseClusterSize(page, 7);
-  await chooseMenuItem(page, 'teach', 'myLessons');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('my lessons');
+  await page.locator('[data-command="teach/myLessons"]').click();
   await expect(page.getByRole('region', { name: 'My lessons' })).toContainText('No lessons yet.');
   await page.keyboard.press('Escape');
   await openClassSetup(page);

@@ -130,7 +130,7 @@ test('the third demo: an entry on one follower survives only if that one is elec
     await expect(changeRows(page, 'dropped')).toHaveCount(0);
     await expect(changeList(page)).not.toContainText('MsgApp');
     await press(page, next());
-    await chooseInMemberMenu(page, ((leader + offset) % 5) + 1, next());
+    await chooseInMemberMenu(page, ((leader + offset) % 5) + 1, next(), next());
     await expect(panel(page, 'inspector')).toHaveCount(0);
     await press(page, next());
     return next;
@@ -169,4 +169,9 @@ test('a power cut, a paused member, and the inspector from a message’s menu', 
   await actionButton(page, 'startAll').click();
   await press(page, 'Play');
   await expect(running).toHaveCount(5);
+
+  await press(page, 'Detailed');
+  await actionButton(page, 'faults').click();
+  await press(page, 'Crash all');
+  await expect(running).toHaveCount(0);
 });

@@ -6,7 +6,7 @@ import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
 
 test('set a goal from a template, open its link, miss it, try again and reach it', async ({ page }) => {
   await openPage(page);
-  await chooseMenuItem(page, 'runs', 'goal');
+  await chooseMenuItem(page, 'teach', 'goal');
   await page.getByLabel('Template').selectOption('Reach a term');
   await page.getByRole('combobox', { name: /^Term/ }).selectOption('3');
   await page.getByLabel('Hints').fill('A new election begins a new term.');

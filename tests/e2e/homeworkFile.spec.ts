@@ -70,7 +70,7 @@ test('homework in one file', async ({ page }) => {
   });
 
   await test.step('a link of another copy opens', async () => {
-    await chooseMenuItem(page, 'runs', 'openLink');
+    await chooseMenuItem(page, 'runs', 'open');
     await linkField(page).fill('https://example.org/raft/?scene=fullStore');
     await page.keyboard.press('Enter');
     await expect(page.getByLabel('Scene task')).toBeVisible();

@@ -205,7 +205,7 @@ test('in presentation mode', async ({ page }) => {
     await expect(region(page, 'store')).toBeVisible();
     await expect(prompt(page)).toBeFocused();
     await expect(prompt(page)).toHaveValue('get na');
-    await chooseMenuItem(page, 'view', 'split');
+    await chooseMenuItem(page, 'moreConsole', 'split');
     await openView(page, 'log');
   });
   await expectLayoutAt(page, 'the console', [LARGE]);

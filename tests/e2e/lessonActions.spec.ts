@@ -66,7 +66,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
       /^Crash/,
       /^Pause/,
       'Isolate',
-      'Times out first',
+      'Elections and split votes',
       /^Put/,
       'Inspect n1',
       'More',

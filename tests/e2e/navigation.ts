@@ -51,7 +51,7 @@ export const connectRealClients = (page: Page) => chooseMenuItem(page, 'cluster'
 
 // My runs and branches
 
-export const openMyRuns = (page: Page) => chooseMenuItem(page, 'runs', 'library');
+export const openMyRuns = (page: Page) => chooseMenuItem(page, 'runs', 'save');
 export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Saved runs' });
 export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the current run' });
@@ -151,7 +151,8 @@ export const memberMenu = (page: Page, member: number) => page.getByRole('menu',
 export async function memberMenuItem(page: Page, name: string): Promise<Locator> {
   const item = page.getByRole('menuitem', { name });
   await page.getByRole('menuitem').first().waitFor();
-  if ((await item.count()) === 0) await menuItem(page, 'more').click();
+  const isAboutElections = /Times out first|election timeout|split vote/.test(name);
+  if ((await item.count()) === 0) await menuItem(page, isAboutElections ? 'elections' : 'more').click();
   return item;
 }
 

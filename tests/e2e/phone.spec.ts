@@ -54,16 +54,11 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     await expect(link).toHaveAttribute('data-cut', 'none');
   });
 
-  await test.step('the ⋯ menu holds language, theme and help', async () => {
-    await page.getByRole('button', { name: 'More' }).tap();
-    const menu = page.getByRole('menu', { name: 'More' });
-    await menu.getByRole('menuitem', { name: 'Language' }).tap();
-    await page.getByRole('menuitemradio', { name: '中文' }).tap();
+  await test.step('the top bar has the language, and the ⋯ menu holds theme and help', async () => {
+    await page.getByRole('button', { name: '中文' }).tap();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await expect(page.getByRole('tab')).toContainText(['集群图']);
-    await page.getByRole('button', { name: '更多' }).tap();
-    await page.getByRole('menuitem', { name: '语言' }).tap();
-    await page.getByRole('menuitemradio', { name: 'English' }).tap();
+    await page.getByRole('button', { name: 'English' }).tap();
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
     await page.getByRole('button', { name: 'More' }).tap();
     await page.getByRole('menuitem', { name: 'Theme' }).tap();

@@ -19,7 +19,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
-import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole, undoButton } from './navigation.ts';
+import { backToLiveButton, menuButton, menuItem, openConsole, undoButton } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
@@ -124,7 +124,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 
   await test.step('the previous cluster comes back unchanged', async () => {
-    await replacing(page, () => chooseMenuItem(page, 'runs', 'backToMyRun'));
+    await replacing(page, () => page.locator('[data-action="backToMyRun"]').click());
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();
     expect((await consoleLines(page)).length).toBe(before.lines);

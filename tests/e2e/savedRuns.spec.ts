@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { openMyRuns, openShare, runNameField, savedRunList, undoButton } from './navigation.ts';
+import { chooseMenuItem, openMyRuns, openShare, runNameField, savedRunList, undoButton } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
@@ -28,7 +28,8 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
 
   await openPage(page, { seed: 3 });
   expect(await stateOf(page)).not.toEqual(saved);
-  await openMyRuns(page);
+  await chooseMenuItem(page, 'runs', 'open');
+  await expect(runNameField(page)).toHaveCount(0);
   await page.getByRole('button', { name: /: rename, save as a file, delete$/ }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(savedRunButton).toBeHidden();
@@ -61,9 +62,11 @@ test('without IndexedDB the page says so and works, and a run is saved as a file
   await runNameField(page).fill('Two/three: 了');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   expect(download.suggestedFilename()).toBe('Two three 了.etcdscope.json');
+  await page.keyboard.press('Escape');
+  await chooseMenuItem(page, 'runs', 'open');
   const [chooser] = await Promise.all([
     page.waitForEvent('filechooser'),
-    page.getByRole('button', { name: 'Import a file' }).click(),
+    page.getByRole('button', { name: 'Choose a file' }).click(),
   ]);
   await chooser.setFiles({ name: 'a.json', mimeType: '', buffer: readFileSync(await download.path()) });
   await expect(page.getByRole('status')).toContainText('Opened: Two/three: 了');

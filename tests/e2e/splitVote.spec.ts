@@ -57,21 +57,20 @@ test('by pointer; a member that is left out keeps its timer', async ({ page }) =
 test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
-  const focusUnderMore = async (id: string, position: number) => {
+  const focusUnderElections = async (id: string, position: number) => {
     await page.keyboard.press('Enter');
     await expect(menuItem(page, 'stop')).toBeFocused();
-    await page.keyboard.press('End');
-    await page.keyboard.press('ArrowRight');
-    await expect(menuItem(page, 'shutdown')).toBeFocused();
+    await menuItem(page, 'elections').press('ArrowRight');
+    await expect(menuItem(page, 'first')).toBeFocused();
     for (let i = 0; i < position; i++) await page.keyboard.press('ArrowDown');
     await expect(menuItem(page, id)).toBeFocused();
   };
-  await focusUnderMore('timeout', 3);
+  await focusUnderElections('timeout', 1);
   await expect(menuItem(page, 'timeout')).toContainText(/Members that just heard from n\d will ignore it/);
   await page.keyboard.press('Enter');
   await advanceBy(page, 500_000);
   expect((await leaderOf(page)).term).toBe(term - 1);
-  await focusUnderMore('split-vote', 4);
+  await focusUnderElections('split-vote', 2);
   await page.keyboard.press('Enter');
   await expect(confirmButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
@@ -89,8 +88,7 @@ test('an open menu stops saying that a timeout is ignored, one election timeout 
   await inPage(page, (run) => run.act({ type: 'crash', member: 1 }));
   await advanceBy(page, 800_000);
   await stageMember(page, 2).press('Enter');
-  await menuItem(page, 'stop').press('End');
-  await page.keyboard.press('ArrowRight');
+  await menuItem(page, 'elections').press('ArrowRight');
   await expect(menuItem(page, 'timeout')).toContainText('just heard');
   await advanceBy(page, 220_000);
   await expect(menuItem(page, 'timeout')).not.toContainText('just heard');
@@ -102,7 +100,7 @@ test.describe('on a phone', () => {
   test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);
     await stageMember(page, member).tap();
-    await menuItem(page, 'more').tap();
+    await menuItem(page, 'elections').tap();
     await menuItem(page, 'split-vote').tap();
     await confirmButton(page).tap();
     await expectSplitVote(page, term, 4);

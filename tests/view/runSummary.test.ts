@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { MEMBER_NAMES } from '../../src/cli/sim/claims/moments.ts';
 import { advanceInline, createInlineRun, isCut, packRows, ROW_KIND } from '../../src/sim/index.ts';
+import { membershipStatusOf } from '../../src/view/frame/membership.ts';
 import {
   absenceOf,
   createFrameBuilder,
@@ -44,7 +45,8 @@ test.each(seedsOf(12))('the outages, roles and cuts of random run %i are those o
       const lane = lanes[member.ordinal - 1];
       const state = lane?.states.find(covers)?.state;
       const absence = absenceOf(frame, member);
-      if (absence === undefined) expect(state === 'learner' ? 'follower' : state, where).toBe(member.role);
+      if (state === 'removed') expect(membershipStatusOf(member), where).toBe(state);
+      else if (absence === undefined) expect(state === 'learner' ? 'follower' : state, where).toBe(member.role);
       else if (absence === 'paused' || absence === 'blocked') expect(state, where).toBe(absence);
       const condition = lane?.links.find(covers)?.condition;
       if (condition === undefined) continue;

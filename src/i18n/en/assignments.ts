@@ -30,7 +30,8 @@ export const assignments = {
   ownLessonsNotStored: 'This browser cannot store your lessons. Create the assignment before you close or reload the page.',
   ownChallenges: 'Your own challenges',
   ofCurrentRun: 'current run',
-  noOwnChallenge: 'The current run has no challenge. Prepare a cluster, set a goal in the Runs menu, and come back to this draft.',
+  noOwnChallenge:
+    'The current run has no challenge. Prepare a cluster, choose Teach → Make a challenge, and come back to this draft.',
   draftNotStored: 'This browser cannot store the draft. Create the link before you close or reload the page.',
   ownQuestions: 'Your own questions',
   question: (number: number) => `Question ${number}`,

@@ -1,7 +1,7 @@
 /** Messages of the goal editor. The errors in conditions are in `src/lessons/conditions/errors.ts`. */
 
 export const goalEditor = {
-  title: 'Set a goal',
+  title: 'Make a challenge',
   lead: (clock: string) => `Makes a challenge that starts from this cluster at ${clock}, with an empty console.`,
   moveStart: (clock: string) => `Start at the playhead instead (${clock})`,
   template: 'Template',

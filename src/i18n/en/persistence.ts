@@ -2,7 +2,7 @@
 export const persistence = {
   openRun: 'Open a run',
   exportImage: 'Export image',
-  savedRuns: 'Saved runs',
+  saveRun: 'Save this run',
   opened: (title: string, ignored: readonly string[]) => {
     const message = title === '' ? 'Opened a run' : `Opened: ${title}`;
     return ignored.length === 0 ? message : `${message}. Ignored unknown fields: ${ignored.join(', ')}`;

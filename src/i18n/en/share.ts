@@ -42,8 +42,8 @@ export const share = {
   fileOnly:
     'This page was opened from a file, so it has no address for a link. Send the run as a file, which opens when dropped on etcdscope.',
   openLink: {
-    title: 'Open a link',
-    intro: 'Paste a link from any copy of etcdscope. It opens here, without contacting the site that it names.',
+    placeholder: 'or paste a link',
+    intro: 'A link from any copy of etcdscope opens here, without contacting the site that it names.',
     open: 'Open',
     unknown: 'This is not a link to a run, lesson, scene, assignment or submission. Check that you copied all of it.',
   },

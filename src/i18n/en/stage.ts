@@ -151,6 +151,7 @@ export const stage = {
   learnerRefuses: 'A learner rejects writes',
   follow: 'Connect the console',
   inspect: (name: string) => `Inspect ${name}`,
+  elections: 'Elections and split votes',
   timesOutFirst: 'Times out first',
   mayBeTooLate: 'May be too late: an election has begun',
   timeout: 'Trigger election timeout',

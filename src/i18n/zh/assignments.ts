@@ -31,7 +31,7 @@ export const assignments: typeof english = {
   ownLessonsNotStored: '此浏览器无法保存自编课程。请在关闭或刷新页面前生成作业。',
   ownChallenges: '自定义挑战',
   ofCurrentRun: '当前运行',
-  noOwnChallenge: '当前运行没有挑战。先准备好集群，在“运行记录”菜单中设定目标，再回来继续编辑。',
+  noOwnChallenge: '当前运行没有挑战。先准备好集群，选择“教学 → 出一道挑战”，再回来继续编辑。',
   draftNotStored: '此浏览器无法保存草稿。关闭或刷新页面前请先生成链接。',
   ownQuestions: '自定义选择题',
   question: (number) => `第 ${number} 题`,

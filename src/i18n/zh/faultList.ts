@@ -4,9 +4,9 @@ import type { faultList as english } from '../en/faultList.ts';
 export const faultList: typeof english = {
   active: '当前故障',
   none: '暂无。点击节点、链路或消息即可注入故障，也可以在终端输入“fault --help”。',
-  undo: '撤销',
-  undoOf: (fault) => `撤销：${fault}`,
-  undoAll: '全部撤销',
+  repair: '修复',
+  repairOf: (fault) => `修复：${fault}`,
+  repairAll: '全部修复',
   pending: '播放后解除',
-  inPast: '这些是播放位置所在时刻的故障。撤销会从此处新建分支。',
+  inPast: '这些是播放位置所在时刻的故障。修复会从此处新建分支。',
 };

@@ -2,7 +2,7 @@
 import type { goalEditor as english } from '../en/goalEditor.ts';
 
 export const goalEditor: typeof english = {
-  title: '设定目标',
+  title: '出一道挑战',
   lead: (clock) => `以集群在 ${clock} 的状态为起点创建挑战，终端从空白开始。`,
   moveStart: (clock) => `改从当前时刻（${clock}）开始`,
   template: '模板',

@@ -4,7 +4,7 @@ import type { persistence as english } from '../en/persistence.ts';
 export const persistence: typeof english = {
   openRun: '打开运行记录',
   exportImage: '导出图片',
-  savedRuns: '已保存的运行记录',
+  saveRun: '保存运行记录',
   opened: (title, ignored) => {
     const said = title === '' ? '已打开运行记录' : `已打开：${title}`;
     return ignored.length === 0 ? said : `${said}。已忽略未知字段：${ignored.join('、')}`;

@@ -39,8 +39,8 @@ export const share: typeof english = {
   },
   fileOnly: '页面是从本地文件打开的，没有可分享的网址。请把运行记录存为文件发给对方，拖入 etcdscope 即可打开。',
   openLink: {
-    title: '打开链接',
-    intro: '粘贴任意 etcdscope 生成的链接，即可在本页打开，不会访问链接中的网站。',
+    placeholder: '或粘贴链接',
+    intro: '任意 etcdscope 生成的链接都可在本页打开，不会访问链接中的网站。',
     open: '打开',
     unknown: '这不是运行记录、课程、场景、作业或答卷的链接。请检查是否复制完整。',
   },

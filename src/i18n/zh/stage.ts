@@ -135,6 +135,7 @@ export const stage: typeof english = {
   learnerRefuses: 'Learner 会拒绝写入',
   inspect: (name) => `查看 ${name} 的详情`,
   follow: '将终端连到此节点',
+  elections: '选举与选票瓜分',
   timesOutFirst: '最先超时',
   mayBeTooLate: '选举已经开始，可能来不及了',
   timeout: '触发选举超时',

@@ -12,7 +12,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   share: () => import('./ShareOverlay.tsx').then((m) => m.ShareOverlay),
   shareLesson: () => import('../learn/assignments/ShareLessonDialog.tsx').then((m) => m.ShareLessonDialog),
   replaceLesson: () => import('../learn/editor/ReplaceLessonDialog.tsx').then((m) => m.ReplaceLessonDialog),
-  openLink: () => import('./OpenLinkDialog.tsx').then((m) => m.OpenLinkDialog),
+  openRun: () => import('./OpenRunDialog.tsx').then((m) => m.OpenRunDialog),
   savedRuns: () => import('../features/savedRuns/SavedRunsDialog.tsx').then((m) => m.SavedRunsDialog),
   catalog: () => import('../learn/catalog/CatalogDialog.tsx').then((m) => m.CatalogDialog),
   imageExport: () => import('../features/imageExport/ImageExportDialog.tsx').then((m) => m.ImageExportDialog),

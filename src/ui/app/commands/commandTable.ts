@@ -1,5 +1,5 @@
 /**
- * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here.
+ * The command table. Each row is a result of the palette, and an item of a menu in the top bar unless its home is elsewhere.
  * Lazy-loaded after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
 
@@ -21,12 +21,10 @@ import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { openRecentRun, resetCluster } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
-import { memberCommands } from './clusterCommands.ts';
 import { type CommandGroup, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
 
 const THEMES = ['light', 'dark', 'black', 'system'] as const;
 const SPEEDS = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10] as const;
-const MEMBER_CHANGES = ['promote', 'replace', 'remove'] as const;
 
 const cluster: CommandGroup = (context) => {
   const { app, messages } = context;
@@ -71,13 +69,13 @@ const cluster: CommandGroup = (context) => {
       !isManual(run) && { id: 'restore', reveals: 'nothing', text: messages.snapshotRestore.choose, run: () => openFile(app) },
     ]),
     ...section(text.thisCluster, [
-      submenu('membership', text.membership, [
-        { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
-        { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
-        ...MEMBER_CHANGES.map((id) => submenu(id, text.memberChanges[id], memberCommands(context, id))),
+      { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
+      { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
+      // The Faults popup has these.
+      ...withHomeElsewhere(app.arrangement.getState().drawn.panels, [
+        !app.pageState.getState().challengeActions && { id: 'crashAll', text: chrome.crashAll, run: () => actions.crashAll() },
+        chaos(context),
       ]),
-      !app.pageState.getState().challengeActions && { id: 'crashAll', text: chrome.crashAll, run: () => actions.crashAll() },
-      chaos(context),
       workload(context),
       thisCopy().isSite && realClients(context),
     ]),
@@ -88,6 +86,7 @@ const teach: CommandGroup = ({ app, messages }) => {
   const { catalog, chrome, lessonEditor, persistence } = messages;
   const text = messages.commands;
   const { open } = app.overlay.getState();
+  const { drawn, isProjected } = app.arrangement.getState();
   const { isPresentationMode, setPresentationMode } = app.settings.getState();
   return [
     !isPhone(app) && {
@@ -101,14 +100,11 @@ const teach: CommandGroup = ({ app, messages }) => {
     !isPhone(app) &&
       !isInAssignment(app) && { id: 'class', reveals: 'nothing', text: chrome.classMode, run: () => open('startClass') },
     canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
-    {
-      id: 'rules',
-      text: text.rulesPanel,
-      keys: PANEL_KEYS.rules,
-      run() {
-        app.pageState.setState({ showsAllRules: true });
-        app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' });
-      },
+    !isInAssignment(app) && {
+      id: 'goal',
+      text: app.runs.getState().run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,
+      note: text.goalNote,
+      run: () => open('goal'),
     },
     !isInAssignment(app) && { id: 'logEditor', text: text.logEditor, note: text.logEditorNote, run: () => open('logEditor') },
     !isPhone(app) &&
@@ -119,7 +115,6 @@ const teach: CommandGroup = ({ app, messages }) => {
         note: lessonEditor.menuNote,
         run: () => openLessonEditor(app),
       },
-    { id: 'myLessons', reveals: 'nothing', text: catalog.mine.title, run: () => open('catalog', { initialTab: 'mine' }) },
     { id: 'assignments', reveals: 'nothing', text: text.assignments, note: text.assignmentsNote, run: () => open('assignments') },
     {
       id: 'grade',
@@ -127,6 +122,22 @@ const teach: CommandGroup = ({ app, messages }) => {
       text: text.grade,
       run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
     },
+    // The views' More menu has this.
+    ...withHomeElsewhere(drawn.panels && !isProjected, [
+      {
+        id: 'rules',
+        text: text.rulesPanel,
+        keys: PANEL_KEYS.rules,
+        run() {
+          app.pageState.setState({ showsAllRules: true });
+          app.arrangement.dispatch({ type: 'showPanel', panel: 'rules' });
+        },
+      },
+    ]),
+    // Learn has this.
+    ...withHomeElsewhere(true, [
+      { id: 'myLessons', reveals: 'nothing', text: catalog.mine.title, run: () => open('catalog', { initialTab: 'mine' }) },
+    ]),
   ];
 };
 
@@ -141,17 +152,9 @@ const runs: CommandGroup = ({ app, messages }) => {
   const presentName = names.get(tree?.present ?? 0) ?? '';
   return [
     { id: 'save', reveals: 'nothing', text: text.save, run: () => open('savedRuns') },
-    { id: 'library', reveals: 'nothing', text: persistence.savedRuns, run: () => open('savedRuns') },
-    { id: 'open', reveals: 'nothing', text: persistence.openRun, run: () => openFile(app) },
-    { id: 'openLink', reveals: 'nothing', text: text.openLink, run: () => open('openLink') },
-    { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
-    !isInAssignment(app) && {
-      id: 'goal',
-      text: run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,
-      run: () => open('goal'),
-    },
+    { id: 'open', reveals: 'nothing', text: text.open, note: text.openNote, run: () => open('openRun') },
     submenu('compare', text.compare, [
-      { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('savedRuns') },
+      { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('openRun') },
       ...[...names].map(
         ([id, name]) =>
           id !== tree?.present && {
@@ -170,7 +173,9 @@ const runs: CommandGroup = ({ app, messages }) => {
           }),
       },
     ]),
-    ...section(text.goBack, [
+    // Share and the top bar have these.
+    ...withHomeElsewhere(true, [
+      { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
       previous !== undefined && {
         id: 'backToMyRun',
         reveals: 'nothing',
@@ -210,12 +215,15 @@ const view: CommandGroup = (context) => {
       THEMES.map((id) => ({ id, text: chrome.themes[id], chosen: id === theme, run: () => setTheme(id) })),
       'nothing',
     ),
-    submenu(
-      'language',
-      chrome.language,
-      LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
-      'nothing',
-    ),
+    // The top bar has a button for the other language.
+    ...withHomeElsewhere(true, [
+      submenu(
+        'language',
+        chrome.language,
+        LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
+        'nothing',
+      ),
+    ]),
     ...section(messages.commands.layout, isPhone(app) ? [] : layout(context)),
   ];
 };
@@ -229,8 +237,13 @@ const layout: CommandGroup = ({ app, messages }) => {
   const hasView = shown.desktop.panels !== 'instead' && (shown.view !== 'log' || shown.drawn.log);
   const isPresent = { stage: true, view: hasView, console: true, quorum: card, panel: shown.panels.length > 0 };
   return [
-    split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
-    split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
+    // The console's menu has these.
+    ...withHomeElsewhere(true, [
+      split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
+    ]),
+    ...withHomeElsewhere(shown.drawn.panels, [
+      split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
+    ]),
     {
       id: 'maximize',
       text: text.maximize,
@@ -275,6 +288,11 @@ function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<Comma
   return rows.map((row) => row && { ...row, section: name });
 }
 
+/** Keeps rows out of this menu while the page shows their home. The Simple view has fewer controls, and so longer menus. */
+function withHomeElsewhere(isHomeShown: boolean | undefined, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
+  return rows.map((row) => row && { ...row, isOnlyInPalette: isHomeShown === true });
+}
+
 /** An empty submenu is left out. */
 function submenu(id: string, text: string, rows: ReturnType<CommandGroup>, reveals: Reveals = 'internals'): PageCommand | false {
   const commands = rows.filter((row) => row !== false);
@@ -294,7 +312,7 @@ function isPhone({ arrangement }: AppServices): boolean {
   return arrangement.getState().isPhone;
 }
 
-/** The file's content decides whether it opens as a run or as a snapshot. */
+/** The file's content decides how it opens. */
 function openFile(app: AppServices): void {
   chooseFile((file) => void openUserFiles(app, [file]));
 }

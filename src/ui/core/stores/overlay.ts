@@ -14,7 +14,7 @@ const OVERLAY_KINDS = {
   share: 'exclusive',
   shareLesson: 'exclusive',
   replaceLesson: 'exclusive',
-  openLink: 'exclusive',
+  openRun: 'exclusive',
   savedRuns: 'exclusive',
   catalog: 'exclusive',
   imageExport: 'exclusive',

@@ -1,65 +1,33 @@
-/** The "Saved runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
+/** The dialog that saves the current run under a name. It also lists the stored runs, and adds dropped files to them. */
 
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { formatRunReadError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
-import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useOverlay, useRun } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { useRun } from '../../core/hooks.ts';
 import { MAX_NAME_LENGTH } from '../../persistence/savedRunSummary.ts';
-import { RecentRunList } from './RecentRunList.tsx';
-import { SavedRunItem } from './SavedRunItem.tsx';
+import { RunLists } from './RunLists.tsx';
 import styles from './SavedRunsDialog.module.css';
-import { type SavedRuns as Saved, type SavedRunsError, useSavedRuns } from './useSavedRuns.ts';
+import { type SavedRuns as Saved, useSavedRuns } from './useSavedRuns.ts';
 
 export function SavedRunsDialog() {
   const app = useApp();
-  const title = useMessages().persistence.savedRuns;
+  const title = useMessages().persistence.saveRun;
   const messages = useMessages().savedRuns;
-  const library = useSavedRuns(app);
+  const library = useSavedRuns(app, 'savedRuns');
   const { summaries, add, close } = library;
   const content = useDrop(add);
-  const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
-  const saved = typeof summaries === 'object' ? summaries : [];
-  const hasRuns = library.isCurrentEdited || saved.length - library.deleted.size + library.recent.length > 0;
   return (
     <Dialog title={title} size="text" onClose={close}>
       <div ref={content}>
         {summaries !== undefined && <SaveForm library={library} />}
         <PartialLessonNote className={styles.note} />
-        {library.error !== undefined && <ErrorMessage failure={library.error} />}
-        <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
-          {library.partialExport !== undefined && messages.activeBranchOnly(library.partialExport || messages.unnamed)}
-        </p>
-        {hasRuns && (hasUnsavedWork || library.mayEvict) && (
-          <p className={styles.eviction}>
-            <span className={hasUnsavedWork ? styles.error : undefined}>
-              {hasUnsavedWork ? messages.autosaveFailed : messages.mayEvict}
-            </span>
-            <Button onClick={() => void library.exportAll()}>{messages.exportAll}</Button>
-          </p>
-        )}
-        {Array.isArray(summaries) && (
-          <p className={styles.note}>{thisCopy().place === 'disk' ? messages.whereOnDisk : messages.where}</p>
-        )}
-        {saved.length > 0 && (
-          <section className={styles.section}>
-            <h3 id="saved-runs">{messages.list}</h3>
-            <ul className={styles.list} aria-labelledby="saved-runs">
-              {saved.map((summary) => (
-                <SavedRunItem key={summary.id} summary={summary} library={library} />
-              ))}
-            </ul>
-          </section>
-        )}
-        <RecentRunList library={library} />
+        <RunLists library={library} />
         <footer className={styles.foot}>
           <Button kind="quiet" onClick={() => chooseFile((file) => void add([file]))}>
             {messages.add}
@@ -120,32 +88,6 @@ function SaveForm({ library }: { readonly library: Saved }) {
       )}
       {!canSave && <p className={styles.note}>{messages.storageUnavailable}</p>}
     </form>
-  );
-}
-
-function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
-  const messages = useMessages();
-  const text = messages.savedRuns;
-  if (failure.kind === 'full')
-    return (
-      <p className={styles.error} role="alert">
-        {text.full}
-      </p>
-    );
-  if (failure.kind === 'missing')
-    return (
-      <p className={styles.error} role="alert">
-        {text.notFound(failure.name)}
-      </p>
-    );
-  const { why, where } = formatRunReadError(messages, failure.readError);
-  return (
-    <>
-      <p className={styles.error} role="alert">
-        {text.refused} {why} {where !== '' && <code translate="no">{where}</code>}
-      </p>
-      <UpdatePrompt errors={[failure.readError]} />
-    </>
   );
 }
 

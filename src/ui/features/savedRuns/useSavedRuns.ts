@@ -1,4 +1,4 @@
-/** State and operations of the saved runs dialog. A deletion can be undone in the dialog, or from a toast after it closes. */
+/** State and operations of the dialogs that list saved runs. A deletion can be undone in the dialog, or from a toast after it closes. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
@@ -68,7 +68,8 @@ export interface SavedRuns {
   close(): void;
 }
 
-export function useSavedRuns(app: AppServices): SavedRuns {
+/** @param dialog is closed when a run opens */
+export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'): SavedRuns {
   const { openFiles } = useSlots();
   const store = useRef<SavedRunDb | undefined>(undefined);
   const [summaries, setSummaries] = useState<SavedRuns['summaries']>();
@@ -183,7 +184,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     (...args: A) =>
       work(...args).catch(() => setFailure({ kind: 'full' }));
 
-  const close = useCallback(() => overlay.getState().close('savedRuns'), [overlay]);
+  const close = useCallback(() => overlay.getState().close(dialog), [overlay, dialog]);
 
   return {
     summaries,

@@ -1,11 +1,11 @@
-/** The popup of the Faults button: the faults that are active at the playhead, each with its undo, the workload and chaos. */
+/** The popup of the Faults button: the faults that are active at the playhead, each with its repair, Crash all and chaos. */
 import { useRef } from 'react';
 import { formatAction } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useFrame, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { ChaosControls } from './chaos/ChaosControls.tsx';
 import styles from './FaultsPopup.module.css';
 
@@ -19,9 +19,7 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
     <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} onClose={onClose}>
       <div className={styles.popup} data-popup="faults">
         <ActiveFaults />
-        <div className={styles.section} data-section="workload">
-          <WorkloadSection close={onClose} />
-        </div>
+        <CrashAll close={onClose} />
         {/* Not first: the popup focuses its first control, and a text field would open a phone's keyboard. */}
         <div className={styles.section} data-section="chaos">
           <ChaosSection close={onClose} />
@@ -42,12 +40,12 @@ function ActiveFaults() {
   const heading = useRef<HTMLHeadingElement>(null);
   const nameOf = (member: number) => run.frame().members[member - 1]?.name ?? `n${member}`;
   const isPending = ({ undo }: ActiveFault) => undo.length > 0 && undo.every((action) => waiting.includes(keyOf(action)));
-  const undoable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
-  // The workload outlasts “Undo all”, so that its chart shows the recovery.
-  const harmful = undoable.filter((fault) => !isWorkload(fault));
+  const repairable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
+  // The workload outlasts “Repair all”, so that its chart shows the recovery.
+  const harmful = repairable.filter((fault) => !isWorkload(fault));
   const workload = messages.workload;
 
-  function undoAll(chosen: readonly ActiveFault[]): void {
+  function repair(chosen: readonly ActiveFault[]): void {
     const [first, ...others] = chosen.flatMap(({ undo }) => undo);
     // The pressed button is about to disappear, and the focus must stay in the popup.
     heading.current?.focus();
@@ -61,8 +59,8 @@ function ActiveFaults() {
           {texts.active}
         </h2>
         {harmful.length > 1 && (
-          <Button kind="quiet" onClick={() => undoAll(harmful)}>
-            {texts.undoAll}
+          <Button kind="quiet" onClick={() => repair(harmful)}>
+            {texts.repairAll}
           </Button>
         )}
       </div>
@@ -73,13 +71,13 @@ function ActiveFaults() {
             <li key={keyOf(fault)} className={styles.row}>
               <span>{text}</span>
               {isPending(fault) && <small>{texts.pending}</small>}
-              {undoable.includes(fault) && (
+              {repairable.includes(fault) && (
                 <Button
                   data-kind="plain"
-                  aria-label={isWorkload(fault) ? workload.stop : texts.undoOf(text)}
-                  onClick={() => undoAll([fault])}
+                  aria-label={isWorkload(fault) ? workload.stop : texts.repairOf(text)}
+                  onClick={() => repair([fault])}
                 >
-                  {isWorkload(fault) ? workload.stopShort : texts.undo}
+                  {isWorkload(fault) ? workload.stopShort : texts.repair}
                 </Button>
               )}
             </li>
@@ -87,7 +85,7 @@ function ActiveFaults() {
         })}
       </ul>
       {faults.length === 0 && <p className={styles.note}>{texts.none}</p>}
-      {!atLive && undoable.length > 0 && <p className={styles.note}>{texts.inPast}</p>}
+      {!atLive && repairable.length > 0 && <p className={styles.note}>{texts.inPast}</p>}
     </section>
   );
 }
@@ -100,18 +98,22 @@ function keyOf(value: object): string {
   return JSON.stringify(value);
 }
 
-/** The section of the Faults popup that leads to the workload's dialog. */
-function WorkloadSection({ close }: { readonly close: () => void }) {
-  const { command, commandNote } = useMessages().workload;
-  const { overlay } = useApp();
-  function open(): void {
+/** A challenge has no name by which it could allow this. */
+function CrashAll({ close }: { readonly close: () => void }) {
+  const { crashAll } = useMessages().chrome;
+  const { actions } = useApp();
+  const isInChallenge = usePageState(({ challengeActions }) => challengeActions !== undefined);
+  if (isInChallenge) return undefined;
+  function crash(): void {
     close();
-    overlay.getState().open('workload');
+    actions.crashAll();
   }
   return (
-    <Button data-kind="plain" title={commandNote} onClick={open}>
-      {command}
-    </Button>
+    <div className={styles.section}>
+      <Button data-kind="plain" data-action="crashAll" onClick={crash}>
+        {crashAll}
+      </Button>
+    </div>
   );
 }
 

@@ -95,6 +95,7 @@ function MoreViews({ selected }: { readonly selected: TabId }) {
       text: labels[id],
       ...(index === 0 && { heading: '' }),
       keys: PANEL_KEYS[id],
+      note: id === 'rules' ? messages.commands.rulesNote : undefined,
       chosen: openPanels.includes(id),
       isToggle: true,
       choose: () => dispatch({ type: 'togglePanel', panel: id }),

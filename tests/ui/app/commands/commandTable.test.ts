@@ -14,7 +14,6 @@ import { type AppServices, createAppServices } from '../../../../src/ui/core/app
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import type { MenuItem } from '../../../../src/ui/core/menuItem.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { resetCluster } from '../../../../src/ui/session/replaceRun.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 function createApp(): AppServices {
@@ -137,12 +136,21 @@ describe('the command table', { tags: 'long' }, () => {
   it('gives a menu its state, a heading for each section, and only the rows that apply', () => {
     const app = createApp();
     const view = () => menuItemsOf('view', english(app)).flatMap(leavesOf);
-    const runIds = () => menuItemsOf('runs', english(app)).map(({ id }) => id);
     for (const { id, choose } of view()) if (id === 'black') choose();
-    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black', 'en']);
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black']);
     expect(menuItemsOf('view', english(app)).flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['maximize']);
-    resetCluster(app, 1);
-    expect(runIds()).not.toContain('backToMyRun');
+  });
+
+  it('leaves a command out of the menus while its home is on the page', () => {
+    const app = createApp();
+    const idsOf = (menu: 'cluster' | 'teach' | 'runs') => menuItemsOf(menu, english(app)).map(({ id }) => id);
+    const homeless = () => [...idsOf('cluster'), ...idsOf('teach')].filter((id) => ['crashAll', 'chaos', 'rules'].includes(id));
+    expect(idsOf('runs')).toEqual(['save', 'open', 'compare']);
+    expect(homeless()).toEqual([]);
+    const keys = ['cluster/crashAll', 'cluster/chaos', 'teach/rules', 'teach/myLessons', 'runs/image', 'view/zh'];
+    expect(paletteEntries(english(app), []).map(({ key }) => key)).toEqual(expect.arrayContaining(keys));
+    app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', timeView: undefined });
+    expect(homeless()).toEqual(['crashAll', 'chaos', 'rules']);
   });
 
   it('opens the palette with Ctrl+K, and keeps what is typed while it loads', () => {

@@ -36,7 +36,8 @@ test('every item is in one of at most eight rows, or under More, but a challenge
       for (const challenge of [undefined, { allowed: ACTION_KINDS }]) {
         const menu = memberMenu(member, context, challenge);
         expect(menu.flat().length).toBeLessThanOrEqual(8);
-        expect([...idsOf(menu), ...idsOf(menu.flat().at(-1)?.submenu)].sort()).toEqual(
+        const rows = [...menu.flat(), ...(menu.flat().at(-1)?.submenu?.flat() ?? [])];
+        expect(rows.flatMap(({ id, submenu }) => (id === 'elections' ? idsOf(submenu) : id)).sort()).toEqual(
           [...idsOf(memberMenuItems(member, context)), 'links', 'more'].filter((id) => !challenge || id !== 'replace').sort(),
         );
       }
@@ -44,7 +45,9 @@ test('every item is in one of at most eight rows, or under More, but a challenge
 
 test('the main items come first, then the other actions that a challenge allows', () => {
   const { running } = open();
-  expect(idsOf(menuOfN2(running))).toEqual(['stop', 'pause', 'isolate', 'first', 'put', 'inspect', 'more']);
+  expect(idsOf(menuOfN2(running))).toEqual(['stop', 'pause', 'isolate', 'elections', 'put', 'inspect', 'more']);
+  expect(idsOf(menuOfN2(running)[0]?.[3]?.submenu)).toEqual(['first', 'timeout', 'split-vote']);
+  expect(idsOf(menuOfN2(running, ['first']))).toEqual(['first', 'inspect', 'more']);
   expect(idsOf(menuOfN2(running, ['stop', 'cut', 'moveLeader']))).toEqual([
     'stop',
     'isolate',
@@ -57,7 +60,7 @@ test('the main items come first, then the other actions that a challenge allows'
 
 test('Times out first warns once a member campaigns, and a challenge offers it only by name', () => {
   const { actions, running } = open();
-  const itemOf = (context: MemberMenuContext) => menuOfN2(context)[0]?.find(({ id }) => id === 'first');
+  const itemOf = (context: MemberMenuContext) => menuOfN2(context, ['first'])[0]?.find(({ id }) => id === 'first');
   itemOf(running)?.act();
   expect(actions.inject.mock.calls).toEqual([[{ type: 'timeoutFirst', member: 2 }]]);
   const members = running.frame.members.map((each) => (each.ordinal === 3 ? { ...each, role: 'preCandidate' as const } : each));

@@ -15,7 +15,8 @@ type Groups = readonly (readonly StageMenuItem[])[];
 /** Including More. */
 const MAX_ROWS = 8;
 /** The ids of the items that come first in a member's menu. */
-const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'move', 'first', 'put'];
+const MAIN_IDS = ['stop', 'start', 'pause', 'resume', 'isolate', 'rejoin', 'move', 'elections', 'first', 'put'];
+const ELECTION_IDS = ['first', 'timeout', 'split-vote'];
 /** The kinds of action that those items cover. */
 const MAIN_KINDS: readonly ActionKind[] = ['stop', 'start', 'pause', 'cut', 'heal', 'first', 'write'];
 
@@ -36,7 +37,8 @@ export function offeredItems(groups: Groups, challenge: ChallengeActions | undef
  */
 export function memberMenu(member: MemberFrame, context: MemberMenuContext, challenge: ChallengeActions | undefined): Groups {
   const [faults = [], ...others] = memberMenuItems(member, context);
-  const groups = offeredItems([[...faults, ...memberLinkItems(member, context)], ...others], challenge);
+  const offered = offeredItems([[...faults, ...memberLinkItems(member, context)], ...others], challenge);
+  const groups = offered.map((group) => withElectionSubmenu(group, context));
   const items = groups.flat();
   const allowed = challenge?.allowed.filter((kind) => !MAIN_KINDS.includes(kind)) ?? [];
   // An item without a kind is always offered.
@@ -47,6 +49,12 @@ export function memberMenu(member: MemberFrame, context: MemberMenuContext, chal
   const submenu = groups.map((group) => group.filter((item) => !rows.includes(item)));
   const more: StageMenuItem = { id: 'more', text: context.messages.moreActions, icon: 'more', fault: false, act() {}, submenu };
   return offeredItems([rows, [more]], challenge);
+}
+
+/** The ways to start an election stand together. One alone needs no submenu. */
+function withElectionSubmenu(group: readonly StageMenuItem[], { messages }: MenuContext): readonly StageMenuItem[] {
+  if (group.length < 2 || !group.every(({ id }) => ELECTION_IDS.includes(id))) return group;
+  return [{ id: 'elections', text: messages.elections, icon: 'timer', fault: false, act() {}, submenu: [group] }];
 }
 
 /**
