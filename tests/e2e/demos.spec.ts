@@ -172,6 +172,7 @@ test('a power cut, a paused member, and the inspector from a message’s menu', 
 
   await press(page, 'Detailed');
   await actionButton(page, 'faults').click();
+  await expect(page.getByRole('heading', { name: 'Active faults' })).toBeFocused();
   await press(page, 'Crash all');
   await expect(running).toHaveCount(0);
 });

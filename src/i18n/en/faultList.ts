@@ -2,7 +2,7 @@
 
 export const faultList = {
   active: 'Active faults',
-  none: 'None. Click a member, a link or a message to inject one, or type “fault --help” in the console.',
+  none: 'None. Click a member, a link or a message to inject one, or type “fault --help” in the console. For a split vote, click a follower.',
   repair: 'Repair',
   repairOf: (fault: string) => `Repair: ${fault}`,
   repairAll: 'Repair all',

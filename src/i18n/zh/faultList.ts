@@ -3,7 +3,7 @@ import type { faultList as english } from '../en/faultList.ts';
 
 export const faultList: typeof english = {
   active: '当前故障',
-  none: '暂无。点击节点、链路或消息即可注入故障，也可以在终端输入“fault --help”。',
+  none: '暂无。点击节点、链路或消息即可注入故障，也可以在终端输入“fault --help”。要制造选票瓜分，请点击一个 Follower。',
   repair: '修复',
   repairOf: (fault) => `修复：${fault}`,
   repairAll: '全部修复',

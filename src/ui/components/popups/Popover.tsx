@@ -1,6 +1,6 @@
 /** An open card with controls beside an anchor element. Its content takes the focus, and its owner moves it back on close. */
 import { Popover as Base } from '@base-ui/react/popover';
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
 import styles from './popup.module.css';
 import { containerOf, POSITIONER, type Side } from './popupPlacement.ts';
@@ -10,17 +10,19 @@ interface PopoverProps {
   /** The preferred side of the anchor. */
   readonly side: Side;
   readonly label: string;
+  /** Omitted: its first control. */
+  readonly initialFocus?: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Popover({ anchor, side, label, onClose, children }: PopoverProps) {
+export function Popover({ anchor, side, label, initialFocus, onClose, children }: PopoverProps) {
   return (
     <Base.Root open onOpenChange={closeUnlessPressed(onClose)}>
       <Base.Portal container={containerOf(anchor)}>
         <Backdrop onClose={onClose}>
           <Base.Positioner {...POSITIONER} anchor={anchor} side={side}>
-            <Base.Popup className={styles.card} aria-label={label} finalFocus={false}>
+            <Base.Popup className={styles.card} aria-label={label} initialFocus={initialFocus ?? true} finalFocus={false}>
               {children}
             </Base.Popup>
           </Base.Positioner>

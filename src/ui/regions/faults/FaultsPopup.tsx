@@ -1,5 +1,5 @@
 /** The popup of the Faults button: the faults that are active at the playhead, each with its repair, Crash all and chaos. */
-import { useRef } from 'react';
+import { type RefObject, useRef } from 'react';
 import { formatAction } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -15,12 +15,13 @@ interface FaultsPopupProps {
 }
 
 export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
+  // The heading takes the focus, so that Space does not crash the cluster, and a phone does not open its keyboard.
+  const heading = useRef<HTMLHeadingElement>(null);
   return (
-    <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} onClose={onClose}>
+    <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} initialFocus={heading} onClose={onClose}>
       <div className={styles.popup} data-popup="faults">
-        <ActiveFaults />
+        <ActiveFaults heading={heading} />
         <CrashAll close={onClose} />
-        {/* Not first: the popup focuses its first control, and a text field would open a phone's keyboard. */}
         <div className={styles.section} data-section="chaos">
           <ChaosSection close={onClose} />
         </div>
@@ -29,7 +30,7 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
   );
 }
 
-function ActiveFaults() {
+function ActiveFaults({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
   const messages = useMessages();
   const texts = messages.faultList;
   const { actions } = useApp();
@@ -37,7 +38,6 @@ function ActiveFaults() {
   const faults = useFrame(activeFaultsOf, (a, b) => keyOf(a) === keyOf(b));
   const atLive = useRunState((state) => state.atLive);
   const waiting = useRunState((state) => state.waiting).map(keyOf);
-  const heading = useRef<HTMLHeadingElement>(null);
   const nameOf = (member: number) => run.frame().members[member - 1]?.name ?? `n${member}`;
   const isPending = ({ undo }: ActiveFault) => undo.length > 0 && undo.every((action) => waiting.includes(keyOf(action)));
   const repairable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
