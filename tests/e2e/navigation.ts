@@ -140,7 +140,7 @@ export const actionButton = (page: Page, action: keyof typeof QUICK_ACTIONS) =>
   page.locator(`[role="toolbar"] ${QUICK_ACTIONS[action]}`).filter({ visible: true });
 /** Undoes the latest action on the run. Dialogs have Undo buttons of their own. */
 export const undoButton = (page: Page) => page.locator('[data-action="undoLast"]');
-/** A phone has only this Undo button. A desktop has it for what the undo stack does not hold. */
+/** Beside the quick actions, a toast has this button only for what the undo stack does not hold. */
 export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: ENGLISH.chrome.undo });
 
 // The member menu

@@ -1,9 +1,17 @@
 // The phone layout: one view at a time, operated by touch.
 import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
+import { advanceBy, closeToast, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
-import { backToLiveButton, endpointButton, moreLinesButton, newSessionButton, timeline } from './navigation.ts';
+import {
+  backToLiveButton,
+  endpointButton,
+  moreLinesButton,
+  newSessionButton,
+  QUICK_ACTIONS,
+  timeline,
+  undoButton,
+} from './navigation.ts';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -49,9 +57,30 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     };
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'both');
-    await expect(page.getByText('Cut n1 – n2')).toBeVisible();
+    await expect(page.getByRole('status').filter({ hasText: 'Cut n1 – n2' })).toBeAttached();
+    await expect(page.locator('[role="status"] > [data-tone]'), 'the fault is announced, but has no toast').toHaveCount(0);
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'none');
+  });
+
+  await test.step('Undo repairs a fault, and keeps its place in every window', async () => {
+    for (const [width, height] of [
+      [320, 568],
+      [664, 390],
+      [390, 664],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await undoButton(page).tap({ trial: true });
+      const place = await undoButton(page).boundingBox();
+      await page.locator('[data-cluster-action="stop"]').tap();
+      await advanceBy(page, 1_000);
+      await expect(page.locator(QUICK_ACTIONS.start)).toBeInViewport({ ratio: 1 });
+      await expect.poll(async () => (await undoButton(page).boundingBox())?.x).toBeCloseTo(place?.x ?? 0, 0);
+      await undoButton(page).tap();
+      await advanceBy(page, 5_000_000);
+      await expect(page.locator(QUICK_ACTIONS.start)).toHaveCount(0);
+      await closeToast(page);
+    }
   });
 
   await test.step('the top bar has the language, and the ⋯ menu holds theme and help', async () => {

@@ -3,13 +3,13 @@ import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
-import { DISMISS_AFTER_MS } from '../core/stores/toasts.ts';
+import { DISMISS_AFTER_MS, isToastDrawn } from '../core/stores/toasts.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
 
 interface ToastsProps {
   readonly className?: string | undefined;
-  /** The layout has its own Undo button, which the toast does not repeat. A fault is then only announced to screen readers. */
+  /** The layout has its own Undo button, which the toast does not repeat. */
   readonly hasUndo?: boolean;
 }
 
@@ -18,7 +18,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
   const [isTimerPaused, setTimerPaused] = useState(false);
-  const isHidden = hasUndo && toast?.isFault;
+  const isDrawn = isToastDrawn(toast, hasUndo);
   const message = toast?.text(messages);
 
   useEffect(() => {
@@ -34,8 +34,8 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
 
   return (
     <div className={className} role="status" aria-live="polite">
-      {isHidden && <span className="visually-hidden">{message}</span>}
-      {toast !== undefined && !isHidden && (
+      {toast !== undefined && !isDrawn && <span className="visually-hidden">{message}</span>}
+      {toast !== undefined && isDrawn && (
         <m.div
           key={toast.id}
           className={styles.toast}

@@ -24,6 +24,11 @@ export interface Toast {
   readonly tone: 'done' | 'refused';
 }
 
+/** @param hasUndo the layout has its own Undo button. A fault is then only announced to screen readers. */
+export function isToastDrawn(toast: Toast | undefined, hasUndo: boolean): boolean {
+  return toast !== undefined && !(hasUndo && toast.isFault);
+}
+
 export interface Toasts {
   readonly current: Toast | undefined;
   show(toast: Omit<Toast, 'id'>): void;

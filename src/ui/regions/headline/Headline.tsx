@@ -12,6 +12,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { isToastDrawn } from '../../core/stores/toasts.ts';
 import { usePhaseRow } from '../../core/usePhaseRow.ts';
 import { usePhaseVisit } from '../../core/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -52,11 +53,14 @@ export interface HeadlineProps {
   /** The layout has quick actions, here or elsewhere. */
   readonly hasActions?: boolean;
   readonly hasToast?: boolean;
+  /** The layout shows an Undo button, so the toast leaves out faults. */
+  readonly hasUndo?: boolean;
   /** The list of changes is in view together with the headline. */
   readonly hasList?: boolean;
 }
 
-export function Headline({ form, sentences, actions, hasActions = false, hasToast = false, hasList = false }: HeadlineProps) {
+export function Headline(props: HeadlineProps) {
+  const { form, sentences, actions, hasActions = false, hasToast = false, hasUndo = false, hasList = false } = props;
   const messages = useMessages();
   const { chrome, diagnoses } = messages;
   const run = useRun();
@@ -82,7 +86,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
   // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
   const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.view === 'store'));
   const hasInspector = useHasInspector();
-  const showsToast = useToasts(({ current }) => hasToast && current !== undefined);
+  const showsToast = useToasts(({ current }) => hasToast && isToastDrawn(current, hasUndo));
   const isWhyInline = isBox || form === 'column';
   const isSmall = form === 'compact' || form === 'brief';
 
@@ -178,7 +182,7 @@ export function Headline({ form, sentences, actions, hasActions = false, hasToas
             <ShowInStoreButton call={result.call} />
           )}
           {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
-          {hasToast && <Toasts className={styles.toast} />}
+          {hasToast && <Toasts className={styles.toast} hasUndo={hasUndo} />}
         </div>
       </div>
       {hasRow && <PhaseRow className={styles.phases} row={row} />}

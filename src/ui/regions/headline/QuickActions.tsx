@@ -23,8 +23,9 @@ const HIDING_ORDER: readonly ActionBarItem['type'][] = ['cut', 'split', 'stop', 
 
 interface QuickActionsProps {
   /**
-   * `start` and `end`: the edge at which the bar is anchored. Buttons come and go at the other one. `tiles` are for a finger.
-   * `belowStage` is anchored at the start, and ends with Undo. `twoRows` has Undo and the buttons that come and go in a second row.
+   * `start` and `end`: the edge at which the bar is anchored. Buttons come and go at the other one. `belowStage` is
+   * anchored at the start, and ends with Undo. `tiles` is the same for a finger. `twoRows` has Undo and the buttons that come and
+   * go in a second row.
    */
   readonly form: 'start' | 'end' | 'tiles' | 'belowStage' | 'twoRows';
 }
@@ -56,7 +57,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
     const disabledReason = isDisabled ? messages.chrome.noLeader : undefined;
     return {
       id: slotOf(item),
-      className: styles.tile,
+      className: ['stop', 'split'].includes(slotOf(item)) ? styles.wideTile : styles.tile,
       // A shorter label moves the buttons after it, so the last ones give way first.
       shortenAt: form === 'end' ? 0 : -index,
       hideAt: rank < 0 ? undefined : 1 + rank,
@@ -101,7 +102,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
     hasFaults && { id: 'faults', shortenAt: -items.length, className: styles.tile, content: <FaultsButton /> },
   ];
   const extras = items.filter(isExtra).map(barItemOf);
-  const undo = { id: 'undo', shortenAt: -items.length, className: styles.undo, content: <UndoButton /> };
+  const undo = { id: 'undo', shortenAt: -items.length, className: styles.undo, content: <UndoButton isTile={form === 'tiles'} /> };
   return (
     <div className={styles.toolbar} role="toolbar" aria-label={messages.chrome.quickActions} data-past={!atLive}>
       {rowsOf(form, fixed, extras, undo).map((row, index) => (
@@ -124,10 +125,10 @@ type Row = readonly (BarItem | false | undefined)[];
 function rowsOf(form: QuickActionsProps['form'], fixed: Row, extras: Row, undo: BarItem): readonly Row[] {
   switch (form) {
     case 'start':
-    case 'tiles':
       return [[...fixed, ...extras]];
     case 'end':
       return [[...extras.toReversed(), ...fixed]];
+    case 'tiles':
     case 'belowStage':
       return [[...fixed, ...extras, undo]];
     case 'twoRows':
@@ -135,13 +136,13 @@ function rowsOf(form: QuickActionsProps['form'], fixed: Row, extras: Row, undo: 
   }
 }
 
-const UndoButton = memo(function UndoButton() {
+const UndoButton = memo(function UndoButton({ isTile }: { readonly isTile: boolean }) {
   const { undo } = useMessages().chrome;
   const { actions } = useApp();
   return (
     <Button kind="quiet" data-action="undoLast" aria-label={undo} title={`${undo} (Ctrl+Z)`} onClick={actions.undo}>
       <Icon name="undo" />
-      <FullForm>{undo}</FullForm>
+      {isTile ? undo : <FullForm>{undo}</FullForm>}
     </Button>
   );
 });

@@ -119,7 +119,12 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
         {isStep ? (
           parts.hasToast && <Toasts />
         ) : (
-          <Headline form={isBrief || sentences === 'none' ? 'brief' : 'compact'} {...parts} sentences={sentences} />
+          <Headline
+            form={isBrief || sentences === 'none' ? 'brief' : 'compact'}
+            {...parts}
+            sentences={sentences}
+            hasUndo={hasActions}
+          />
         )}
       </Area>
       <Area className={styles.actions}>
