@@ -144,7 +144,7 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 55, styledElements: 50, forcedLayouts: 1 });
   const scrollback = '[data-region="prompt"] [role="log"]';
   await expectWork('console', press('/'), scrollback, { renders: 140, styledElements: 50, forcedLayouts: 1 });
-  await expectWork('help', press('?'), 'dialog h2', { renders: 130, styledElements: 1000, forcedLayouts: 3 });
+  await expectWork('help', press('?'), 'dialog h2', { renders: 260, styledElements: 1000, forcedLayouts: 3 });
   // Each bar is measured again, in its full and its short form.
   await expectWork(
     'language',

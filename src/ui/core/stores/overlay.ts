@@ -49,12 +49,18 @@ export type OverlayId = keyof typeof OVERLAY_KINDS;
 
 const EXCLUSIVE_IDS = Object.entries(OVERLAY_KINDS).flatMap(([id, kind]) => (kind === 'exclusive' ? id : []));
 
+/** The sections of Help that the palette opens. */
+export const HELP_SECTIONS = ['legend', 'controls', 'keys', 'glossary'] as const;
+export type HelpSection = (typeof HELP_SECTIONS)[number];
+
 export const EXHIBITS = ['lostWrites', 'majorities', 'protocols', 'transaction', 'goProgram'] as const;
 export type ExhibitId = (typeof EXHIBITS)[number];
 
 interface OverlaysWithProps {
   readonly catalog: { readonly initialTab?: 'article' | 'practice' | 'mine' };
   readonly exhibit: { readonly exhibit: ExhibitId };
+  /** Opens scrolled to this section. */
+  readonly help: { readonly section?: HelpSection };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
   readonly shareLesson: { readonly lesson: OwnLesson; readonly hasErrors?: boolean };
@@ -111,7 +117,7 @@ export interface SnapshotFile {
 
 export interface OverlayState {
   readonly opened: Partial<OverlayProps>;
-  open(id: OverlayWithoutProps | 'catalog'): void;
+  open(id: OverlayWithoutProps | 'catalog' | 'help'): void;
   /** Replaces the props if the overlay is open already. */
   open<Id extends OverlayId>(id: Id, props: OverlayProps[Id]): void;
   close(id: OverlayId): void;

@@ -15,8 +15,8 @@ export const GO_SETUP = ['go mod init example', 'go get go.etcd.io/etcd/client/v
 
 interface GoProgramFieldProps {
   readonly text: string;
-  /** The line to scroll to at first, counted from 0. Omitted: the end, and the button takes the focus. */
-  readonly firstLine?: number;
+  /** The line to scroll to at first, counted from 0. */
+  readonly firstLine: number;
   /** Shown beside the button. */
   readonly children: ReactNode;
 }
@@ -35,7 +35,7 @@ export function GoCodeDialog() {
         {call === undefined ? messages.noRequest : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
       </p>
       {program !== undefined && (
-        <GoProgramField text={program}>
+        <GoProgramField text={program} firstLine={lineAfterConnecting(program)}>
           {messages.start} <code translate="no">{GO_SETUP.join('\n')}</code>
         </GoProgramField>
       )}
@@ -43,16 +43,19 @@ export function GoCodeDialog() {
   );
 }
 
+function lineAfterConnecting(program: string): number {
+  return program.split('\n').indexOf('\tdefer cli.Close()') + 1;
+}
+
 /** A program in a field, with a button that copies it. */
 export function GoProgramField({ text, firstLine, children }: GoProgramFieldProps) {
   const messages = useMessages().goCode;
   const field = useRef<HTMLTextAreaElement>(null);
-  const first = useRef<HTMLButtonElement>(null);
   const lineCount = text.trimEnd().split('\n').length;
   useEffect(() => {
-    if (firstLine === undefined) first.current?.focus();
-    // Scrolls past the connection boilerplate.
-    field.current?.scrollTo(0, (field.current.scrollHeight * (firstLine ?? lineCount)) / lineCount);
+    // The field has no height until its dialog is shown, which happens after this effect.
+    const request = requestAnimationFrame(() => field.current?.scrollTo(0, (field.current.scrollHeight * firstLine) / lineCount));
+    return () => cancelAnimationFrame(request);
   }, [firstLine, lineCount]);
   return (
     <>
@@ -67,7 +70,7 @@ export function GoProgramField({ text, firstLine, children }: GoProgramFieldProp
         value={text.trimEnd()}
       />
       <div className={styles.foot}>
-        <CopyButton ref={first} field={field} text={text} labels={messages} />
+        <CopyButton field={field} text={text} labels={messages} />
         <p>{children}</p>
       </div>
     </>

@@ -1,4 +1,4 @@
-/** The help dialog: introduction, first steps, the legend, available actions, keyboard shortcuts and the glossary. */
+/** The help dialog: introduction, a first step, the legend, available actions, keyboard shortcuts and the glossary. */
 
 import { type ReactNode, useDeferredValue } from 'react';
 import { autoSpeedOf, highestTermLeader } from '../../../view/index.ts';
@@ -13,18 +13,18 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
+import type { HelpSection, OverlayProps } from '../../core/stores/overlay.ts';
 import { documentUrl } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
 import { LegendSections } from './LegendSections.tsx';
 
 const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));
 
-export function HelpDialog() {
+export function HelpDialog(props: OverlayProps['help']) {
   const messages = useMessages();
   const help = messages.help;
   const { guide, guideUrl } = messages.legend;
   const { overlay } = useApp();
-  const run = useRun();
   const close = () => overlay.getState().close('help');
   return (
     <Dialog title={help.title} size="page" onClose={close}>
@@ -36,41 +36,50 @@ export function HelpDialog() {
       </p>
       <ul className={`${styles.list} ${styles.begin}`}>
         <FirstStep />
-        <TutorialItem />
-        <HelpItem mark={<ClockIcon />}>
-          {help.slow(latencyRange(run.scenario), formatSpeed(autoSpeedOf('decide', run.frame().timing)))}
-        </HelpItem>
-        <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>{help.example}</HelpItem>
       </ul>
-      <Reference />
+      <Reference {...props} />
     </Dialog>
   );
 }
 
 /** The legend, controls, shortcuts and glossary. They are most of the dialog, so they render after its first paint. */
-function Reference() {
+function Reference({ section }: OverlayProps['help']) {
   const messages = useMessages();
   const help = messages.help;
   const { licences } = messages.legend;
+  const run = useRun();
   const isMounted = useDeferredValue(true, false);
   if (!isMounted) return <div className={styles.placeholder} />;
+  const refOf = (id: HelpSection) => (id === section ? scrollToTop : undefined);
   return (
     <>
-      <h3 className={styles.heading}>{help.legend}</h3>
+      <h3 ref={refOf('legend')} className={styles.heading}>
+        {help.legend}
+      </h3>
       <ul className={styles.columns}>
         <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
         <HelpItem mark={<HelpIcon name="cut" />}>{help.red}</HelpItem>
       </ul>
       <LegendSections />
-      <h3 className={styles.heading}>{help.controls}</h3>
+      <h3 ref={refOf('controls')} className={styles.heading}>
+        {help.controls}
+      </h3>
       <ul className={styles.columns}>
         <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
         <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
         <HelpItem mark={<HelpIcon name="stop" />}>{help.member}</HelpItem>
-        <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>{help.type}</HelpItem>
+        <HelpItem mark={<HelpIcon name="put" tone="neutral" />}>
+          {help.type} {help.example}
+        </HelpItem>
         <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
+        <HelpItem mark={<ClockIcon />}>
+          {help.slow(latencyRange(run.scenario), formatSpeed(autoSpeedOf('decide', run.frame().timing)))}
+        </HelpItem>
+        <TutorialItem />
       </ul>
-      <h3 className={styles.heading}>{help.keys}</h3>
+      <h3 ref={refOf('keys')} className={styles.heading}>
+        {help.keys}
+      </h3>
       <dl className={styles.keys}>
         {LISTED_SHORTCUTS.map(([keys, text]) => (
           <div key={text} className={styles.key}>
@@ -85,7 +94,7 @@ function Reference() {
           </div>
         ))}
       </dl>
-      <details className={styles.glossary}>
+      <details ref={refOf('glossary')} className={styles.glossary} open={section === 'glossary'}>
         <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />
       </details>
@@ -97,6 +106,10 @@ function Reference() {
       </p>
     </>
   );
+}
+
+function scrollToTop(element: HTMLElement | null): void {
+  element?.scrollIntoView();
 }
 
 /** Suggests a first action to new users, with a button that stops the leader. */

@@ -15,7 +15,7 @@ export function LegendSections() {
   const legend = useMessages().legend;
   return (
     <>
-      <Section name="members" title={legend.sections.members}>
+      <Section name="members" title={legend.sections.members} startsOpen>
         <Rows<keyof typeof MEMBER_SAMPLES> group="member" texts={legend.members} sample={(id) => MEMBER_SAMPLES[id]} />
       </Section>
       <Section name="messages" title={legend.sections.messages}>
@@ -38,11 +38,23 @@ export function LegendSections() {
   );
 }
 
+interface SectionProps {
+  readonly name: string;
+  readonly title: string;
+  readonly startsOpen?: boolean;
+  readonly children: ReactNode;
+}
+
 /** The samples are most of the help's elements, so they are rendered only while their section is open. */
-function Section({ name, title, children }: { readonly name: string; readonly title: string; readonly children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false);
+function Section({ name, title, startsOpen = false, children }: SectionProps) {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details className={styles.section} data-legend-section={name} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details
+      className={styles.section}
+      data-legend-section={name}
+      open={startsOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{title}</summary>
       {isOpen && <ul className={styles.rows}>{children}</ul>}
     </details>

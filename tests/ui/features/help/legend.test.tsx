@@ -34,7 +34,7 @@ async function render(messages: Messages): Promise<HTMLElement> {
       </AppProvider>,
     ),
   );
-  expect(page.querySelector('[data-legend]')).toBeNull();
+  expect(page.querySelectorAll('details > ul')).toHaveLength(1);
   for (const section of page.querySelectorAll('details')) section.open = true;
   await expect.poll(() => page.querySelectorAll('details > ul').length).toBe(page.children.length);
   const copy = page.cloneNode(true) as HTMLElement;
