@@ -1,7 +1,8 @@
 // The command palette: opened from the console, searched in both languages and with an input method, and used by keyboard.
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, openPage, prompt, stageMember } from './helpers.ts';
+import { advanceBy, openPage, prompt, stageMember, typeLine } from './helpers.ts';
 
 test('Ctrl+K finds a term and an action in either language, and returns the focus', async ({ page, context }) => {
   await openPage(page);
@@ -31,4 +32,45 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   await expect(palette).toBeHidden();
   await advanceBy(page, 1_000);
   await expect(stageMember(page, 2)).toHaveAttribute('data-health', /^(?!up)/);
+});
+
+async function searchAndEnter(page: Page, query: string, key: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(query);
+  await expect(page.locator('[data-command][data-highlighted]')).toHaveAttribute('data-command', key);
+  await page.keyboard.press('Enter');
+}
+
+test('what the user has searched for is in view: a disabled command, a part of Help, or a call in Go', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 551 });
+  await openPage(page);
+  const dialog = page.getByRole('dialog');
+
+  await test.step('Enter on a disabled command leaves its reason on screen', async () => {
+    await searchAndEnter(page, 'heal', 'quickActions/heal');
+    await expect(dialog.getByRole('option').first()).toBeDisabled();
+    await expect(dialog.getByRole('option').first()).toContainText(ENGLISH.commands.reasons.nothingCut);
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('Help opens with its legend, or at the section that was asked for', async () => {
+    await searchAndEnter(page, 'help', 'page/help');
+    await expect(dialog.locator('[data-legend]').first()).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await searchAndEnter(page, 'shortcuts', 'help/keys');
+    await expect(dialog.getByText(ENGLISH.help.shortcuts.play)).toBeInViewport();
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('Go code opens at the call', async () => {
+    await typeLine(page, 'get name');
+    await advanceBy(page, 1_000_000);
+    await searchAndEnter(page, 'go code', 'view/goCode');
+    const isCallInView = (field: HTMLTextAreaElement) => {
+      const lines = field.value.split('\n');
+      const top = (field.scrollHeight * lines.findIndex((line) => line.includes('cli.Get('))) / lines.length;
+      return top >= field.scrollTop && top < field.scrollTop + field.clientHeight;
+    };
+    await expect.poll(() => dialog.getByRole('textbox').evaluate(isCallInView)).toBe(true);
+  });
 });

@@ -47,7 +47,10 @@ it.each([
   app.actions.stop(1);
   await pass(app, 0.1);
   // `memberCommands` reads no other field.
-  const find = (wanted: string) => memberCommands({ app, messages: ENGLISH } as never).find(({ id }) => id === wanted);
+  const find = (wanted: string) =>
+    memberCommands({ app, messages: ENGLISH } as never).find(
+      ({ id, disabledReason }) => id === wanted && disabledReason === undefined,
+    );
   expect(find(next)).toBeUndefined();
   find(chosen)?.run?.();
   expect([find(chosen), find(next)?.id]).toEqual([undefined, next]);

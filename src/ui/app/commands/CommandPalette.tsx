@@ -10,8 +10,7 @@ import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './CommandPalette.module.css';
 import { runCommand } from './command.ts';
-import { type PaletteEntry, paletteEntries } from './paletteEntries.ts';
-import { search } from './search.ts';
+import { type PaletteEntry, paletteEntries, paletteResults } from './paletteEntries.ts';
 
 const MAX_RESULTS = 40;
 
@@ -30,7 +29,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
   // The rows are read again for each query, but not while the cluster plays, so that they never move under the pointer.
   const results = useMemo(() => {
     const others = translations.map((translation) => ({ app, ...translation }));
-    return search(paletteEntries({ app, language, messages }, others), query).slice(0, MAX_RESULTS);
+    return paletteResults(paletteEntries({ app, language, messages }, others), query).slice(0, MAX_RESULTS);
   }, [app, language, messages, translations, query]);
 
   function close(): void {
@@ -39,7 +38,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
   }
 
   function choose({ key, command }: PaletteEntry): void {
-    if (command.run === undefined) return;
+    if (command.run === undefined || command.disabledReason !== undefined) return;
     close();
     // The cluster may have changed since the search, e.g. it has another leader.
     const current = paletteEntries({ app, language, messages }, []).find((entry) => entry.key === key);
@@ -76,6 +75,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
                 className={styles.result}
                 data-command={entry.key}
                 data-definition={entry.command.run === undefined}
+                // Unlike `disabled`, this lets the highlight rest on it, so that Enter does not run the next result instead.
+                aria-disabled={entry.command.disabledReason !== undefined}
                 onClick={() => choose(entry)}
               >
                 <Result entry={entry} />
@@ -89,7 +90,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
 }
 
 function Result({ entry: { command, group } }: { readonly entry: PaletteEntry }) {
-  const { text, chosen, keys, section, note } = command;
+  const { text, chosen, keys, section } = command;
+  const note = command.disabledReason ?? command.note;
   return (
     <>
       <span className={styles.text}>

@@ -1,41 +1,52 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
+import type { Messages } from '../../../i18n/index.ts';
 import { isPresent, type MemberFrame } from '../../../view/index.ts';
 import { isOffered, isQuickActionOffered } from '../../core/offeredActions.ts';
 import { frameAfterPending } from '../../core/run/frameAfterPending.ts';
-import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
+import { type ActionBarItem, actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import { press, textsOf } from '../../regions/headline/QuickActions.tsx';
 import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
 import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../regions/stage/menus/menuItems.ts';
 import type { PageCommand, PageCommandContext } from './command.ts';
 
-export function quickActionCommands({ app, messages }: PageCommandContext): readonly PageCommand[] {
+/** An item of a stage's menu, or a disabled stand-in for one. */
+type Item = Pick<StageMenuItem, 'id' | 'text'> & Partial<StageMenuItem>;
+
+export function quickActionCommands(context: PageCommandContext): readonly PageCommand[] {
+  const { app, messages } = context;
   const { challengeActions } = app.pageState.getState();
-  const items = actionBarItems(app.runs.getState().run.drawnFrame()).filter(({ type }) =>
-    isQuickActionOffered(type, challengeActions),
-  );
+  const items = actionBarItems(app.runs.getState().run.drawnFrame());
+  const has = (type: ActionBarItem['type']) => items.some((item) => item.type === type);
+  const { reasons } = messages.commands;
+
+  function commandOf(item: ActionBarItem, disabledReason?: string): PageCommand | false {
+    const run = () => {
+      // Cutting continues on the stage.
+      app.arrangement.dispatch(item.type === 'cut' ? { type: 'showRegion', region: 'stage' } : { type: 'set', phoneTab: 'stage' });
+      press(item, app);
+    };
+    const text = textsOf(messages, item)[0];
+    return isQuickActionOffered(item.type, challengeActions) && { id: item.type, text, disabledReason, run };
+  }
+
   // Starting or resuming a member is one of that member's commands.
-  return items
-    .filter((item) => item.type !== 'start' && item.type !== 'resume' && (item.type !== 'stop' || item.member !== 0))
-    .map((item) => ({
-      id: item.type,
-      text: textsOf(messages, item)[0],
-      run: () => {
-        // Cutting continues on the stage.
-        app.arrangement.dispatch(
-          item.type === 'cut' ? { type: 'showRegion', region: 'stage' } : { type: 'set', phoneTab: 'stage' },
-        );
-        press(item, app);
-      },
-    }));
+  const shown = items.filter(({ type }) => type !== 'start' && type !== 'resume');
+  const isPartitioned = items.some((item) => item.type === 'heal' && item.what === 'split');
+  return [
+    ...shown.map((item) => commandOf(item, item.type === 'stop' && item.member === 0 ? messages.chrome.noLeader : undefined)),
+    !has('cut') && commandOf({ type: 'cut' }, reasons.tooFewMembers),
+    !has('split') && commandOf({ type: 'split' }, isPartitioned ? reasons.partitioned : reasons.tooFewMembers),
+    !has('heal') && commandOf({ type: 'heal', what: 'links' }, reasons.nothingCut),
+    !has('startAll') && commandOf({ type: 'startAll' }, has('start') ? undefined : reasons.nothingToStart),
+  ].filter((command) => command !== false);
 }
 
 /** @param only the id of one item of the member menu; omitted: all items that concern the member itself */
 export function memberCommands(context: PageCommandContext, only?: string): readonly PageCommand[] {
   const menu = menuContextOf(context);
-  const isIncluded = ({ id }: StageMenuItem) => (only === undefined ? id !== 'addLearner' && id !== 'addMember' : id === only);
+  const isIncluded = ({ id }: Item) => (only === undefined ? id !== 'addLearner' && id !== 'addMember' : id === only);
   return membersOf(menu).flatMap((member) =>
-    memberMenuItems(member, menu)
-      .flat()
+    withDisabled(memberMenuItems(member, menu).flat(), memberToggles(member, menu, context.messages))
       .filter(isIncluded)
       .flatMap((item) => commandsOf(context, item, [member])),
   );
@@ -46,10 +57,38 @@ export function linkCommands(context: PageCommandContext): readonly PageCommand[
   const members = membersOf(menu);
   const pairs = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a, b] as const));
   return pairs.flatMap(([a, b]) =>
-    linkMenuItems(a.ordinal, b.ordinal, menu)
-      .flat()
-      .flatMap((item) => commandsOf(context, item, [a, b])),
+    withDisabled(linkMenuItems(a.ordinal, b.ordinal, menu).flat(), linkToggles(context.messages)).flatMap((item) =>
+      commandsOf(context, item, [a, b]),
+    ),
   );
+}
+
+/** A menu shows either a fault or its repair. The palette lists the other one too, as disabled. */
+function withDisabled(shown: readonly Item[], toggles: readonly Item[]): readonly Item[] {
+  return [...shown, ...toggles.filter(({ id }) => !shown.some((item) => item.id === id))];
+}
+
+/** Each fault and repair of a member, with the reason why its menu may lack it. */
+function memberToggles(member: MemberFrame, menu: MemberMenuContext, { stage, commands }: Messages): readonly Item[] {
+  const { name, health, isDestroyed } = member;
+  const { reasons } = commands;
+  const notRunning = stage.reason.notRunning(name);
+  const isAlone = membersOf(menu).length === 1;
+  return [
+    { id: 'stop', text: stage.stop(name), disabledReason: notRunning },
+    { id: 'start', text: stage.start(name), disabledReason: isDestroyed ? reasons.destroyed(name) : reasons.running(name) },
+    { id: 'pause', text: stage.pause(name), disabledReason: health === 'up' ? reasons.paused(name) : notRunning },
+    { id: 'resume', text: stage.resume(name), disabledReason: reasons.notPaused(name) },
+    { id: 'isolate', text: stage.isolate, disabledReason: isAlone ? reasons.tooFewMembers : reasons.isolated(name) },
+    { id: 'rejoin', text: stage.rejoin, disabledReason: reasons.notIsolated(name) },
+  ];
+}
+
+function linkToggles({ stage, commands: { reasons } }: Messages): readonly Item[] {
+  return [
+    { id: 'cut', text: stage.cutBothWays, disabledReason: reasons.linkCut },
+    { id: 'heal', text: stage.heal, disabledReason: reasons.linkNotCut },
+  ];
 }
 
 function menuContextOf({ app, messages }: PageCommandContext): MemberMenuContext {
@@ -65,7 +104,7 @@ function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {
 }
 
 /** Names the member or link where the menu item does not. An item that asks for members applies to all that it offers. */
-function commandsOf({ app, messages }: PageCommandContext, item: StageMenuItem, members: readonly MemberFrame[]): PageCommand[] {
+function commandsOf({ app, messages }: PageCommandContext, item: Item, members: readonly MemberFrame[]): PageCommand[] {
   if (!isOffered(item.id, app.pageState.getState().challengeActions)) return [];
   const names = members.map(({ name }) => name);
   const offered = item.choice?.members ?? [];
@@ -75,8 +114,9 @@ function commandsOf({ app, messages }: PageCommandContext, item: StageMenuItem, 
     {
       id: [item.id, ...names].join('-'),
       text: names.every((name) => item.text.includes(name)) ? item.text : withSubject(names.join(' – '), item.text),
-      note: offer === undefined ? (item.disabledReason ?? item.note) : withSubject(offer.text, offer.note),
-      run: offer?.act ?? item.act,
+      note: offer === undefined ? item.note : withSubject(offer.text, offer.note),
+      disabledReason: item.disabledReason,
+      run: () => (offer?.act ?? item.act)?.(),
     },
   ];
 }

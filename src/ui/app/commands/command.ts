@@ -11,6 +11,8 @@ export interface PageCommand {
   readonly text: string;
   /** A description under the label. */
   readonly note?: string | undefined;
+  /** Why it does not apply now. The row is shown as disabled, and is not run. */
+  readonly disabledReason?: string | undefined;
   /** Consecutive rows with the same section share a heading in a menu. The palette searches it too. */
   readonly section?: string;
   /** Its keyboard shortcut, as a hint. The keys are bound in src/ui/core/shortcutTable.ts. */
@@ -35,7 +37,7 @@ export interface PageCommandContext {
   readonly messages: Messages;
 }
 
-/** Returns a group's rows for the app's current state. `false` stands for a row that does not apply now. */
+/** Returns a group's rows for the app's current state. `false` stands for a row that is left out. */
 export type CommandGroup = (context: PageCommandContext) => readonly (PageCommand | false)[];
 
 /** The rows that the page offers now. */
@@ -49,7 +51,8 @@ export function revealingNothing(group: CommandGroup): CommandGroup {
 }
 
 /** Also reports a command's lazy chunk that fails to load, and redraws a paused page. */
-export function runCommand({ actions, scheduler }: AppServices, { run }: PageCommand): void {
-  Promise.resolve(run?.()).catch(actions.reportChunkError);
+export function runCommand({ actions, scheduler }: AppServices, { run, disabledReason }: PageCommand): void {
+  if (disabledReason === undefined) Promise.resolve(run?.()).catch(actions.reportChunkError);
+  else actions.refuse(disabledReason);
   scheduler.wake();
 }

@@ -7,11 +7,12 @@ import { MENUS } from './commandTable.ts';
 export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContext): readonly MenuItem[] {
   const itemsOf = (commands: readonly PageCommand[]): readonly MenuItem[] =>
     commands.map((command, i) => {
-      const { id, text, note, chosen, isToggle = false, keys, section, submenu } = command;
+      const { id, text, note, disabledReason, chosen, isToggle = false, keys, section, submenu } = command;
       return {
         id,
         text,
         note,
+        disabledReason,
         chosen,
         isToggle,
         choose: () => runCommand(context.app, command),

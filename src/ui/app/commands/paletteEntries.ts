@@ -2,27 +2,28 @@
  * Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages.
  */
 import type { Messages } from '../../../i18n/index.ts';
-import { DRILLS, LESSONS, numberedTitle, SCENES } from '../../../lessons/index.ts';
+import { DRILLS, LESSONS, lessonNumber, numberedTitle, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
-import { EXHIBITS } from '../../core/stores/overlay.ts';
+import { EXHIBITS, HELP_SECTIONS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS, VIEW_KEYS, VIEWS } from '../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../core/views/viewNames.ts';
 import { actionsOf, myLessons, titleOf } from '../../learn/editor/myLessons.ts';
 import { openLesson } from '../../learn/lessons/openLesson.ts';
-import { chosenPath } from '../../learn/lessons/storedPath.ts';
+import { pathChoice, pathInLearn } from '../../learn/lessons/storedPath.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { beginOpenRequest, showPractice } from '../../session/openRequests.ts';
+import { ALIASES } from './aliases.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import { type CommandGroup, commandsOf, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
 import { MENUS } from './commandTable.ts';
 import { KEYWORDS } from './keywords.ts';
-import type { SearchTexts } from './search.ts';
+import { type SearchTexts, search } from './search.ts';
 
 export interface PaletteEntry extends SearchTexts {
   /** Unique among all entries. */
@@ -36,26 +37,40 @@ export interface PaletteEntry extends SearchTexts {
 const playback: CommandGroup = ({ app, messages }) => {
   const { chrome } = messages;
   const { run } = app.runs.getState();
+  const { reasons } = messages.commands;
   const { playing, atLive, hasUserAction } = run.state();
   return [
     { id: 'play', text: playing ? chrome.pause : chrome.play, keys: chrome.space, run: () => togglePlayback(app) },
-    hasUserAction === true &&
-      app.pageState.getState().challengeActions === undefined && {
-        id: 'again',
-        text: chrome.again,
-        keys: 'R',
-        run: () => void playAgain(app),
-      },
+    app.pageState.getState().challengeActions === undefined && {
+      id: 'again',
+      text: chrome.again,
+      keys: 'R',
+      disabledReason: hasUserAction ? undefined : reasons.nothingToReplay,
+      run: () => void playAgain(app),
+    },
     { id: 'step', text: chrome.step, keys: '→', run: () => stepForward(app, { shiftKey: false }) },
     { id: 'stepBack', text: chrome.stepBack, keys: '←', run: () => stepBack(app) },
     { id: 'event', text: messages.commands.stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },
-    !atLive && { id: 'live', text: chrome.backToLive, keys: 'L', run: () => run.backToLive() },
-    !atLive && {
+    {
+      id: 'live',
+      text: chrome.backToLive,
+      keys: 'L',
+      disabledReason: atLive ? reasons.live : undefined,
+      run: () => run.backToLive(),
+    },
+    {
       id: 'branch',
       text: messages.persistence.branchHere,
+      disabledReason: atLive ? reasons.notRewound : undefined,
       run: async () => (await app.branches.getState().loadManager())?.startBranch(),
     },
-    { id: 'undo', text: chrome.undo, keys: 'Ctrl Z', run: app.actions.undo },
+    {
+      id: 'undo',
+      text: chrome.undo,
+      keys: 'Ctrl Z',
+      disabledReason: app.actions.canUndo() ? undefined : chrome.nothingToUndo,
+      run: app.actions.undo,
+    },
   ];
 };
 
@@ -120,13 +135,18 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   })),
 ];
 
-const lessons: CommandGroup = ({ app, language }) =>
-  LESSONS.map(({ id, title }) => ({
+/** As in Learn, a lesson has its number on the path, and opening it chooses that path. */
+const lessons: CommandGroup = ({ app, language }) => {
+  const path = pathInLearn();
+  return LESSONS.map(({ id, title }) => ({
     id,
-    text: numberedTitle({ id, title }, language, chosenPath()),
-    section: id,
-    run: () => openLesson(app, id),
+    text: numberedTitle({ id, title }, language, path),
+    run() {
+      if (path !== undefined && lessonNumber(id, path) > 0) pathChoice.write(path);
+      return openLesson(app, id);
+    },
   }));
+};
 
 const mine: CommandGroup = ({ app, language, messages }) =>
   myLessons().flatMap((row) => {
@@ -159,6 +179,13 @@ const exhibits: CommandGroup = ({ app, messages }) =>
     run: () => app.overlay.getState().open('exhibit', { exhibit }),
   }));
 
+const help: CommandGroup = ({ app, messages }) =>
+  HELP_SECTIONS.map((section) => ({
+    id: section,
+    text: messages.help[section],
+    run: () => app.overlay.getState().open('help', { section }),
+  }));
+
 const glossary: CommandGroup = ({ language }) =>
   glossarySections(language)
     .flatMap(({ terms }) => terms)
@@ -172,6 +199,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     learn: [topbar.learn, revealingNothing(learn)],
     quickActions: [groups.quickActions, quickActionCommands],
     page: [groups.page, MENUS.page],
+    help: [chrome.help, revealingNothing(help)],
     teach: [topbar.teach, MENUS.teach],
     view: [topbar.view, MENUS.view],
     runs: [topbar.runs, MENUS.runs],
@@ -201,9 +229,29 @@ export function paletteEntries(page: PageCommandContext, others: readonly PageCo
       command,
       group,
       titles: rows.map((row) => row.command.text),
-      categories: [KEYWORDS[key] ?? '', ...rows.flatMap((row) => [row.group, row.command.section ?? ''])],
+      aliases: ALIASES[key]?.split(', ') ?? [],
+      categories: [
+        KEYWORDS[key] ?? '',
+        key.startsWith('lessons/') ? command.id : '',
+        ...rows.flatMap((row) => [row.group, row.command.section ?? '']),
+      ],
       notes: rows.map((row) => row.command.note ?? ''),
     };
+  });
+}
+
+/**
+ * The entries that match, best first. A disabled command is not repeated for each member or link: only the first is kept, and none
+ * if the same command is enabled for another.
+ */
+export function paletteResults(entries: readonly PaletteEntry[], query: string): readonly PaletteEntry[] {
+  const found = search(entries, query);
+  const isEnabled = ({ command }: PaletteEntry) => command.disabledReason === undefined;
+  const kindOf = ({ key }: PaletteEntry) => key.replace(/-n\d+/g, '');
+  return found.filter((entry) => {
+    if (isEnabled(entry)) return true;
+    const alike = found.filter((other) => kindOf(other) === kindOf(entry));
+    return alike[0] === entry && !alike.some(isEnabled);
   });
 }
 

@@ -3,24 +3,31 @@
 /** An entry's texts, each in all languages. */
 export interface SearchTexts {
   readonly titles: readonly string[];
+  /** Other names for it, which are not shown. */
+  readonly aliases: readonly string[];
   /** Its group and section. */
   readonly categories: readonly string[];
   readonly notes: readonly string[];
 }
 
-/** A word of a query also matches the other words of its row, with a lower score. */
+/**
+ * A word of a query also matches the other words of its row in the same script, with a lower score. A translation would stray too
+ * far: "heal" is 恢复, which also means "reset".
+ */
 const SYNONYMS: readonly (readonly string[])[] = [
   ['crash', 'stop', 'kill', '宕机', '停止', '崩溃', '杀掉', '停掉'],
-  ['start', 'restart', '启动', '重启'],
+  ['start', 'restart', 'reboot', 'revive', '启动', '重启'],
   ['partition', 'split', '分区', '脑裂'],
   ['cut', 'disconnect', '切断', '断开', '断网'],
-  ['heal', 'repair', 'reconnect', '修复', '恢复'],
+  ['heal', 'repair', 'fix', 'reconnect', 'rejoin', '修复', '恢复', '重连'],
+  ['pause', 'freeze', 'suspend', '暂停', '冻结'],
+  ['resume', 'unpause', 'unfreeze'],
   ['put', 'write', '写入'],
   ['dark', 'night', '深色', '暗色', '夜间', '暗黑'],
   ['presentation', 'projector', 'large', '演示', '投影', '大屏'],
   ['maximize', 'maximise', 'fullscreen', '最大化', '全屏'],
   ['console', 'terminal', 'shell', '终端', '控制台'],
-  ['member', 'node', '节点', '成员'],
+  ['member', 'node', 'server', '节点', '成员'],
   ['speed', 'slow', 'fast', '速度', '倍速'],
   ['language', 'chinese', '语言'],
   ['remove', 'delete', '移除', '删除'],
@@ -29,8 +36,10 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['image', 'picture', 'screenshot', '图片', '截图'],
 ];
 
-const FILLER_WORDS = ['a', 'an', 'the', 'to', 'of', 'is', 'what', '的', '把', '让'];
-const WEIGHTS = { titles: 4, categories: 3, notes: 1 } as const;
+const FILLER_WORDS = ['a', 'an', 'the', 'to', 'of', 'is', 'what', 'how', 'do', 'i', 's', 'show', '的', '把', '让'];
+/** Chinese has no spaces, so these are cut out of a query's words. */
+const CHINESE_FILLERS = /怎么|怎样|如何|我要|我想|一下/g;
+const WEIGHTS = { titles: 4, aliases: 3.5, categories: 3, notes: 1 } as const;
 const SYNONYM_FACTOR = 0.8;
 /**
  * Added if the query is most of a title, so that "term" comes before "term of an entry". Smaller shares leave the order as it is.
@@ -45,7 +54,7 @@ const WORD = /\p{Script=Han}+|\d+\/\d+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu;
 /** The entries that match every word of the query, best first and otherwise in their given order. A blank query matches all. */
 export function search<Entry extends SearchTexts>(entries: readonly Entry[], query: string): readonly Entry[] {
   if (query.trim() === '') return entries;
-  const typed = wordsOf(query);
+  const typed = wordsOf(query.replace(CHINESE_FILLERS, ' '));
   const words = typed.every(isFiller) ? typed : typed.filter((word) => !isFiller(word));
   return entries
     .map((entry) => ({ entry, score: scoreOf(entry, words) }))
@@ -57,9 +66,10 @@ export function search<Entry extends SearchTexts>(entries: readonly Entry[], que
 function scoreOf(entry: SearchTexts, words: readonly string[]): number {
   // A title may list several names, as in "quorum, majority".
   const names = entry.titles.flatMap((title) => [title, ...title.split(/[,、(（]/)]);
-  const titles = names.map((title) => wordsOf(title).filter((word) => !isFiller(word)));
+  const titles = [...names, ...entry.aliases].map((title) => wordsOf(title).filter((word) => !isFiller(word)));
   const fields = [
     { weight: WEIGHTS.titles, words: entry.titles.flatMap(wordsOf) },
+    { weight: WEIGHTS.aliases, words: entry.aliases.flatMap(wordsOf) },
     { weight: WEIGHTS.categories, words: entry.categories.flatMap(wordsOf) },
     { weight: WEIGHTS.notes, words: entry.notes.flatMap(wordsOf) },
   ];
@@ -106,7 +116,8 @@ function matchQuality(words: readonly string[], word: string): number {
 }
 
 function synonymsOf(word: string): readonly string[] {
-  return SYNONYMS.find((row) => row.includes(word))?.filter((other) => other !== word) ?? [];
+  const row = SYNONYMS.find((each) => each.includes(word)) ?? [];
+  return row.filter((other) => other !== word && HAN.test(other) === HAN.test(word));
 }
 
 function isFiller(word: string): boolean {

@@ -41,6 +41,7 @@ export interface AppActions extends ClusterRequests, FaultActions, AnnotationAct
   reportStorageUnavailable(): void;
   /** Undoes the newest action that has not been undone, and says which effects remain. */
   undo(): void;
+  canUndo(): boolean;
 }
 
 interface AppActionsOptions {
@@ -103,6 +104,7 @@ export function createAppActions(options: AppActionsOptions): AppActions {
     undo() {
       if (!undoStack.undo()) dispatcher.showError((messages) => messages.chrome.nothingToUndo);
     },
+    canUndo: undoStack.canUndo,
   };
 }
 

@@ -21,6 +21,7 @@ export interface UndoStack {
   removeActions(actions: readonly Action[]): void;
   /** Undoes the newest applicable entry. @returns whether there was one */
   undo(): boolean;
+  canUndo(): boolean;
 }
 
 export function createUndoStack(runs: RunStore): UndoStack {
@@ -29,6 +30,12 @@ export function createUndoStack(runs: RunStore): UndoStack {
   const undoEntry = (entry: UndoEntry) => {
     if (entry.undo()) entries = entries.filter((other) => other !== entry);
   };
+  function newestEntry(): UndoEntry | undefined {
+    const { run, previousRun } = runs.getState();
+    return entries.findLast((entry) =>
+      entry.isReplacement ? entry.run === previousRun && addedIn.get(entry) === run : entry.run === run,
+    );
+  }
   return {
     add(entry) {
       const { run, previousRun } = runs.getState();
@@ -41,12 +48,10 @@ export function createUndoStack(runs: RunStore): UndoStack {
       entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
     },
     undo() {
-      const { run, previousRun } = runs.getState();
-      const newest = entries.findLast((entry) =>
-        entry.isReplacement ? entry.run === previousRun && addedIn.get(entry) === run : entry.run === run,
-      );
+      const newest = newestEntry();
       if (newest !== undefined) undoEntry(newest);
       return newest !== undefined;
     },
+    canUndo: () => newestEntry() !== undefined,
   };
 }

@@ -1,7 +1,8 @@
 /** Persists the chosen path through the course in localStorage. */
 
 import type { Language } from '../../../i18n/index.ts';
-import { type LessonSummary, lessonAfter, numberedTitle, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import { INTRO_ID, type LessonSummary, lessonAfter, numberedTitle, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import { readProgress } from '../../persistence/courseProgress.ts';
 import { oneOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
@@ -13,6 +14,12 @@ export const pathChoice = WEB_STORAGE.lessonPath.open(oneOf(['all', ...PATH_IDS]
 export function chosenPath(): PathId | undefined {
   const choice = pathChoice.read();
   return choice === 'all' ? undefined : choice;
+}
+
+/** The path that Learn opens with. It suggests the beginners' path to a user who has neither chosen one nor begun a lesson. */
+export function pathInLearn(): PathId | undefined {
+  const isNewcomer = Object.keys(readProgress()).every((id) => id === INTRO_ID);
+  return pathChoice.read() === undefined && isNewcomer ? 'beginners' : chosenPath();
 }
 
 /** For a list in the order of the course. It has no numbers while a path is chosen, because that has its own. */

@@ -73,7 +73,7 @@ describe('the command table', { tags: 'long' }, () => {
       drills: 'learn/catalog',
       'figure 7': 'learn/figure7',
       图8: 'learn/figure8',
-      'lesson 4': 'lessons/L05',
+      'lesson 4': 'lessons/L20',
       '1/50': 'speed/1/50',
       timeline: 'views/timeline',
       'maximize view': 'view/maximize-view',
@@ -129,7 +129,8 @@ describe('the command table', { tags: 'long' }, () => {
     if (crash !== undefined) runCommand(app, crash);
     expect(app.runs.getState().run.journal().at(-1)?.action).toEqual({ type: 'crash', member: 2 });
     app.runs.getState().run.backToLive();
-    expect([find('members/stop-n2'), find('members/start-n2')?.id]).toEqual([undefined, 'start-n2']);
+    expect(find('members/stop-n2')?.disabledReason).toBe(ENGLISH.stage.reason.notRunning('n2'));
+    expect(find('members/start-n2')).toMatchObject({ disabledReason: undefined });
     app.runs.getState().run.pause();
   });
 

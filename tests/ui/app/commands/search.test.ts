@@ -5,6 +5,7 @@ import { search } from '../../../../src/ui/app/commands/search.ts';
 const entry = (id: string, titles: string[], categories: string[] = [], notes: string[] = []) => ({
   id,
   titles,
+  aliases: [],
   categories,
   notes,
 });
@@ -37,6 +38,10 @@ it.each(['dark theme', 'themes', '深色主题', '主题夜间'])('combines titl
 it('needs every word, at the start of a word', () => {
   expect(['crash n3', 'put', '深色选举', '(*'].flatMap(find)).toEqual([]);
   expect(find('1/10')).toEqual(['speed']);
+});
+
+it('does not translate a word into its synonyms', () => {
+  expect(search([entry('reset', ['Reset the layout', '恢复默认布局'])], 'heal')).toEqual([]);
 });
 
 it('keeps all entries in order for a blank query', () => {

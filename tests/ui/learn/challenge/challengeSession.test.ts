@@ -152,7 +152,8 @@ test('a drill is in the operator view until it is revealed or decided, and again
 }, async () => {
   const { challenge, story } = await loadDrill('quorumLost');
   const app = await open({ ...challenge, story, limit: 2_000_000 });
-  const commands = () => paletteEntries({ app, language: 'en', messages: ENGLISH }, []).map(({ key }) => key);
+  const entries = () => paletteEntries({ app, language: 'en', messages: ENGLISH }, []);
+  const commands = () => entries().map(({ key }) => key);
   const ofCluster = () =>
     commands().filter((key) =>
       /^(members|links|panels|quickActions)\/|^runs\/(image|goal|compare)|^teach\/(rules|logEditor)/.test(key),
@@ -168,7 +169,8 @@ test('a drill is in the operator view until it is revealed or decided, and again
   revealChallenge(app);
   expect(isOperatorView(app)).toBe(false);
   expect(ofCluster()).toContain('members/stop-n1');
-  expect(ofCluster().filter((key) => /start.*n3/.test(key))).toEqual([]);
+  const starts = entries().filter(({ key }) => /start.*n3/.test(key));
+  expect(starts.map(({ command }) => command.disabledReason)).toEqual([ENGLISH.commands.reasons.destroyed('n3')]);
 
   challengeSessionOf(app).tryAgain();
   expect(isOperatorView(app)).toBe(true);
