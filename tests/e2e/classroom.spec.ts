@@ -132,3 +132,17 @@ test('PageDown alone goes through a lesson, past its question and on to the next
     await expect(lesson).toBeHidden();
   });
 });
+
+test('a step’s action is named on one button', async ({ page }) => {
+  await openUnseeded(page, './?lesson=L05');
+  const action = page.getByRole('button', { name: 'Crash n1', exact: true });
+  await expect(action).toBeVisible();
+  await openClassSetup(page);
+  const opening = page.waitForEvent('popup');
+  await page.getByRole('button', { name: 'Start with speaker notes' }).click();
+  const notes = await opening;
+  await expect(notes.getByRole('button', { name: 'Crash n1', exact: true })).toBeVisible();
+  await notes.close();
+  await expect(page.locator('[data-has-notes]')).toBeAttached();
+  await expect(action).toHaveCount(1);
+});

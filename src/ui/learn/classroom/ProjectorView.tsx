@@ -49,7 +49,7 @@ function VotesAndControls({ controller }: { readonly controller: ClassroomContro
   function primaryAction(): { readonly type: 'back' | 'reveal' | 'next'; readonly label: string } {
     if (projectorState?.isAway) return { type: 'back', label: messages.backToLesson };
     if (isQuestionOpen) return { type: 'reveal', label: messages[closingLabel(projectorState)] };
-    if (projectorState?.button) return { type: 'next', label: plainText(projectorState.language, projectorState.button) };
+    // If the step names an action, such as a crash, the lesson's own button carries that label.
     return { type: 'next', label: messages.advance[projectorState?.forwardAction ?? 'next'] };
   }
   const primary = primaryAction();
