@@ -48,6 +48,7 @@ export const panels = {
     lines: 'Log lines',
     empty: 'No log lines yet.',
     none: 'No matching lines.',
+    unloggedAlarms: 'etcd 3.6 can raise an alarm without logging it. To see the active alarms, run',
     earlier: (count: number) => `${count} earlier lines`,
     jumpToTime: 'Jump to this time',
   },

@@ -47,6 +47,7 @@ export const panels: typeof english = {
     lines: '日志行',
     empty: '暂无日志。',
     none: '没有匹配的行。',
+    unloggedAlarms: 'etcd 3.6 触发告警时不一定写日志。要查看当前告警，请执行',
     earlier: (count) => `还有更早的 ${count} 行`,
     jumpToTime: '跳到该时刻',
   },

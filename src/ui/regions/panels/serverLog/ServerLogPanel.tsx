@@ -17,6 +17,7 @@ import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/popups/Menu.tsx';
+import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import wholeLines from '../../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
@@ -31,6 +32,7 @@ import { Panel } from '../shared/Panel.tsx';
 import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
 
+const ALARM_WORDS = /alarm|space|quota|告警|配额/i;
 const FOLLOW_OPTIONS = { rowSelector: 'li', limitOf: highlightedTop };
 
 export function ServerLogPanel() {
@@ -97,13 +99,7 @@ export function ServerLogPanel() {
       {answer === undefined ? (
         <PanelPending />
       ) : (
-        <Lines
-          key={answer.subject}
-          newest={answer}
-          isJson={isJson}
-          isFiltered={deferredText !== ''}
-          onFollowingChange={setFollowing}
-        />
+        <Lines key={answer.subject} newest={answer} isJson={isJson} search={deferredText} onFollowingChange={setFollowing} />
       )}
     </Panel>
   );
@@ -121,14 +117,30 @@ function useLogMember(isFollowing: boolean): number {
   return member;
 }
 
+/** Like etcd 3.6, a member logs nothing if it refuses a write before proposing it, and raises the alarm then. */
+function NoLines({ search }: { readonly search: string }) {
+  const messages = useMessages().panels.memberLog;
+  if (search === '') return <p className={shared.secondary}>{messages.empty}</p>;
+  return (
+    <p className={shared.secondary}>
+      {messages.none}{' '}
+      {ALARM_WORDS.test(search) && (
+        <>
+          {messages.unloggedAlarms} <ProposedCommand line="alarm list" />
+        </>
+      )}
+    </p>
+  );
+}
+
 interface LinesProps {
   readonly newest: PastLines;
   readonly isJson: boolean;
-  readonly isFiltered: boolean;
+  readonly search: string;
   readonly onFollowingChange: (isFollowing: boolean) => void;
 }
 
-function Lines({ newest, isJson, isFiltered, onFollowingChange }: LinesProps) {
+function Lines({ newest, isJson, search, onFollowingChange }: LinesProps) {
   const messages = useMessages().panels.memberLog;
   const run = useRun();
   const { scheduler } = useApp();
@@ -145,7 +157,7 @@ function Lines({ newest, isJson, isFiltered, onFollowingChange }: LinesProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list scrolls to each newly highlighted line
   useLayoutEffect(() => setMode('limit'), [setMode, highlighted]);
 
-  if (answer.lines.length === 0) return <p className={shared.secondary}>{isFiltered ? messages.none : messages.empty}</p>;
+  if (answer.lines.length === 0) return <NoLines search={search} />;
   return (
     <div className={`${wholeLines.frame} ${styles.frame}`}>
       <ol
