@@ -36,6 +36,16 @@ test('Share offers no image of a hidden drill; its link, embedded, pauses off sc
   await expect(prompt(page)).toBeVisible();
 });
 
+test('a search of the server log for an alarm that etcd does not log proposes to list the alarms', async ({ page }) => {
+  await openDrill(page, 'noSpace');
+  const search = page.getByRole('searchbox', { name: 'Filter lines' });
+  const result = page.getByText('No matching lines.');
+  await search.fill('alarm');
+  await expect(result).toContainText('alarm list');
+  await search.fill('zebra');
+  await expect(result).toHaveText('No matching lines.');
+});
+
 test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {
   await openDrill(page, 'quorumLost');
   await expect(page.locator('[data-challenge]')).toContainText('n1’s data directory is n1.etcd.');
@@ -57,6 +67,7 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
   await prompt(page).fill('get /ord');
   await advanceBy(page, SECOND);
   await expect(page.locator('[data-region="task"] [data-challenge="solved"]')).toBeVisible();
+  await expect(page.locator('[data-challenge-state]')).toHaveText('Solved');
   await expect(prompt(page)).toBeFocused();
 
   await test.step('the runbook shows the commands that are tested on a real etcd', async () => {

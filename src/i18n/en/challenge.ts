@@ -1,12 +1,13 @@
-/** Messages of a challenge's bar. */
+/** Messages of a challenge's header and bar. */
 
 export const challenge = {
   region: 'Challenge',
+  drill: 'Incident drill',
   rules: 'Rules',
   rulesWithClock: (time: string) => `Rules · ${time} left`,
   clockRule: (limit: string) =>
     `The limit is ${limit} in virtual time, which starts with your first action, and stands still while you pause. To start it without an action, press Pause, then Play.`,
-  waiting: 'Waiting for you',
+  states: { waiting: 'Waiting for you', open: 'In progress', passed: 'Solved', failed: 'Not solved' },
   earlier: (feedback: string) => `*About an earlier step:* “${feedback}”`,
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,

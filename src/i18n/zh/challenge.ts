@@ -3,10 +3,11 @@ import type { challenge as english } from '../en/challenge.ts';
 
 export const challenge: typeof english = {
   region: '挑战',
+  drill: '故障演练',
   rules: '规则',
   rulesWithClock: (time) => `规则 · 剩余 ${time}`,
   clockRule: (limit) => `时限 ${limit}，按虚拟时间计算，从首次操作开始，暂停时不计时。想不操作就开始，可先点“暂停”再点“播放”。`,
-  waiting: '等你操作',
+  states: { waiting: '等你操作', open: '进行中', passed: '已完成', failed: '未通过' },
   earlier: (feedback) => `*针对之前操作的反馈：*${feedback}`,
   allowed: (kinds) => `允许：${['读取', ...kinds].join('、')}`,
   forbidden: (kinds) => `禁止：${kinds.join('、')}`,

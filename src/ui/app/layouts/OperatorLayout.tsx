@@ -40,9 +40,11 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
       <main className={areas.contents} {...embedProps}>
         <div className={`${areas.task} ${styles.task}`} data-region="task">
           {isStarting && <h2>{chrome.starting}</h2>}
-          <LessonHeader>
-            <LessonNavigation />
-          </LessonHeader>
+          {!isTyping && (
+            <LessonHeader>
+              <LessonNavigation />
+            </LessonHeader>
+          )}
           <TaskText isBrief={isTyping} />
           {!isTyping && <Tools />}
         </div>

@@ -6,17 +6,18 @@ import { type Challenge, isLittleLeft, isPassed, timeMatters } from '../../../le
 import { ACTION_KINDS } from '../../../workers/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner } from '../../components/Banner.tsx';
-import { Button, CloseButton } from '../../components/Button.tsx';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { useLanguage, useTimedFrame } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { useIsWaitingToStart } from './ChallengeHeader.tsx';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
@@ -42,8 +43,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   useEffect(() => {
     if (hint >= 0) scrollToShow(hintElement.current);
   }, [hint]);
-  // The top bar offers Pause meanwhile, so that the first actions can be taken at one instant.
-  const isWaiting = useRunState((run) => run.playing && run.isWaitingToStart === true);
+  const isWaiting = useIsWaitingToStart();
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   if (challenge === undefined) return undefined;
@@ -91,9 +91,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
           {challenge.story ? texts.reveal : texts.showExplanations}
         </Button>
       )}
-      {isWaiting ? (
-        <span className={styles.secondary}>{texts.waiting}</span>
-      ) : (
+      {!isWaiting && (
         <Button
           kind={
             verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || isMissEarlier || hasPassed ? 'quiet' : undefined
@@ -105,9 +103,6 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
         </Button>
       )}
       {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
-      {owner?.next === undefined && (
-        <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
-      )}
       {rules}
     </>
   );
@@ -137,15 +132,6 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
       </p>
     </Banner>
   );
-}
-
-/** Removes the challenge from the run, with Undo. The cluster stays. */
-function leave({ runs, toasts }: AppServices): void {
-  const { run } = runs.getState();
-  const { challenge } = run.state().annotations;
-  const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().annotations, challenge: next });
-  set(undefined);
-  toasts.getState().show({ text: (messages) => messages.challenge.left, undo: () => set(challenge), tone: 'done' });
 }
 
 /** Says how to operate the machines, without naming a command that the challenge refuses. */

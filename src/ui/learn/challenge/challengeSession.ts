@@ -48,7 +48,7 @@ export interface Continuation {
 export interface ChallengeOwner {
   /** Called once for each attempt that ends, including branches and retries. */
   readonly onVerdict?: (attempt: Attempt) => void;
-  /** Offered after a pass. An owner that has one also has its own control for leaving, so the bar has none. */
+  /** Offered after a pass. An owner that has one also has its own control for leaving, so the header has none. */
   readonly next?: Continuation;
 }
 

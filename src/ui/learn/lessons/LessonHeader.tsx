@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { type BilingualText, INTRO_ID, INTRO_SECTIONS, lessonNumber } from '../../../lessons/index.ts';
-import { CloseButton, IconButton } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
@@ -10,11 +10,13 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { ChallengeStatus } from '../challenge/ChallengeHeader.tsx';
 import styles from './LessonHeader.module.css';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
 import { chosenPath } from './storedPath.ts';
+import { TaskHeader } from './TaskHeader.tsx';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 /** @param children the layout's buttons */
@@ -50,26 +52,23 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   useFocus(container, hasEnding, isTakenOver || where === 'branch');
   const form = useTextForm();
   return (
-    <section
+    <TaskHeader
       ref={container}
-      className={styles.head}
       aria-label={messages.region(number, title)}
-      data-form={form}
       data-lesson={lesson.id}
       data-step={current.at}
       data-where={where}
       data-handed-over={hasEnding || undefined}
+      prefix={number > 0 ? String(number) : undefined}
+      title={
+        <>
+          {section && form === 'compact' ? '' : `${title} `}
+          {section && <b className={styles.section}>{messages.section(sections.length, section)}</b>}
+        </>
+      }
+      state={where === 'challenge' ? <ChallengeStatus /> : <Progress at={current.at} count={current.steps.length} />}
+      close={isProjected ? undefined : { label: messages.leave, action: 'leaveLesson', onClick: () => void player.leave() }}
     >
-      <div className={styles.position}>
-        <p className={styles.title}>
-          {number > 0 && <b>{number}</b>}{' '}
-          <span>
-            {section && form === 'compact' ? '' : `${title} `}
-            {section && <b className={styles.section}>{messages.section(sections.length, section)}</b>}
-          </span>
-        </p>
-        <Progress at={current.at} count={current.steps.length} />
-      </div>
       {hasEnding && !isProjected && (
         <IconButton
           icon="previous"
@@ -81,13 +80,10 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
         />
       )}
       {children}
-      {!isProjected && (
-        <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
-      )}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
       </p>
-    </section>
+    </TaskHeader>
   );
 }
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand/react';
 import { LESSONS } from '../../../lessons/index.ts';
-import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
+import { Button, IconButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
@@ -20,6 +20,7 @@ import { Progress } from '../lessons/LessonHeader.tsx';
 import { loadingLessonsOf, openTrackedLesson } from '../lessons/loadingLessons.ts';
 import step from '../lessons/StepContent.module.css';
 import { StepHeading } from '../lessons/StepHeading.tsx';
+import { TaskHeader } from '../lessons/TaskHeader.tsx';
 import styles from './Companion.module.css';
 import { endTutorial, openRow } from './openRow.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
@@ -36,21 +37,20 @@ export function CompanionHeader({ children }: { readonly children: ReactNode }) 
   const messages = useMessages().tutorial;
   const language = useLanguage();
   const app = useApp();
-  const form = useTextForm();
   const row = useRow();
   const section = SECTIONS.find(({ rows }) => rows.some((each) => each === row));
   useTitlePart('tutorial', messages.title);
   return (
-    <section className={header.head} aria-label={messages.title} data-form={form} data-region="tutorial" data-row-id={row?.ids[0]}>
-      <div className={header.position}>
-        <p className={header.title}>
-          <span>{section && messages.section(localize(language, section.title))}</span>
-        </p>
-        {row && <Progress at={ROWS.indexOf(row)} count={ROWS.length} />}
-      </div>
+    <TaskHeader
+      aria-label={messages.title}
+      data-region="tutorial"
+      data-row-id={row?.ids[0]}
+      title={section && messages.section(localize(language, section.title))}
+      state={row && <Progress at={ROWS.indexOf(row)} count={ROWS.length} />}
+      close={{ label: messages.leave, onClick: () => void endTutorial(app) }}
+    >
       {children}
-      <CloseButton label={messages.leave} title={messages.leave} onClick={() => void endTutorial(app)} />
-    </section>
+    </TaskHeader>
   );
 }
 

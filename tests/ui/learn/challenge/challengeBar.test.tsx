@@ -1,11 +1,13 @@
 // @vitest-environment happy-dom
-/** The challenge's bar shows a clock only if time matters or runs out, and marks outdated feedback. */
+/** A challenge's header has a title that is safe to show. Its bar has a clock only if time matters, and marks outdated feedback. */
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
+import type { Challenge } from '../../../../src/lessons/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, MessagesProvider } from '../../../../src/ui/core/appContext.tsx';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { ChallengeBar } from '../../../../src/ui/learn/challenge/ChallengeBar.tsx';
+import { ChallengeHeader } from '../../../../src/ui/learn/challenge/ChallengeHeader.tsx';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
 import { releasedLesson } from '../../../released/course.ts';
 import { createTestRoot } from '../../testRoot.ts';
@@ -14,9 +16,9 @@ import { createInlineApp, pass } from '../tutorial/inlineApp.ts';
 /** Only the test's own timeout applies. */
 const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
 
-async function open(goal: string) {
+async function open(goal: string, changes: Partial<Challenge> = {}) {
   const app = createInlineApp(false);
-  openChallenge(app, { ...releasedLesson('L02').challenge, goal, limit: 31 * SECOND }, { activity: SCENE });
+  openChallenge(app, { ...releasedLesson('L02').challenge, goal, limit: 31 * SECOND, ...changes }, { activity: SCENE });
   const { run } = app.runs.getState();
   await until(() => expect(run.state().phase).toBe('ready'));
   run.passTime(100);
@@ -26,12 +28,14 @@ async function open(goal: string) {
     createTestRoot(bar, { usesAct: false }).render(
       <AppProvider app={app}>
         <MessagesProvider messages={ENGLISH}>
+          <ChallengeHeader />
           <ChallengeBar isBrief={isBrief} />
         </MessagesProvider>
       </AppProvider>,
     );
     await until(() => expect(bar.textContent).not.toBe(''));
     return {
+      title: bar.querySelector('[data-region="challengeHeader"] p')?.textContent.trim(),
       isWaiting: bar.textContent.includes('Waiting for you'),
       result: bar.querySelector('[role="status"]')?.textContent,
       reset: bar.querySelector('[data-action="beginAgain"]')?.textContent,
@@ -40,6 +44,20 @@ async function open(goal: string) {
   }
   return { app, run, look };
 }
+
+const story = { en: 'Nothing works.', zh: '全部失败。' };
+
+test.each([
+  { title: '', story: undefined, shown: 'Challenge' },
+  { title: 'Week 3', story: undefined, shown: 'Challenge Week 3' },
+  { title: 'The leader crashes · Leader 宕机', story: undefined, shown: 'Challenge The leader crashes' },
+  { title: '写入全部失败', story, shown: 'Incident drill Every write fails' },
+  { title: 'n2 has a slow disk', story, shown: 'Incident drill' },
+])('the header of a run named “$title” reads “$shown”', async ({ title, story, shown }) => {
+  const run = { ...releasedLesson('L02').challenge.run, title };
+  const { look } = await open('term(n1) == 9', { run, ...(story && { story }) });
+  expect((await look()).title).toBe(shown);
+});
 
 test('a challenge about time shows its clock from the start', async () => {
   const { isWaiting, rules } = await (await open('now() > 100s')).look();

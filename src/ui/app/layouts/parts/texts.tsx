@@ -25,6 +25,11 @@ const ChallengeBar = lazyComponent(
   () => undefined,
 );
 
+const ChallengeHeader = lazyComponent(
+  () => import('../../../learn/challenge/ChallengeHeader.tsx').then((module) => module.ChallengeHeader),
+  () => undefined,
+);
+
 const RecoveryNotice = lazyComponent(
   () => import('../../../regions/headline/RecoveryNotice.tsx').then((module) => module.RecoveryNotice),
   () => undefined,
@@ -49,10 +54,12 @@ function useStepViews(): typeof COMPANION | ReturnType<typeof useLessonViews> {
   return useActivity(({ type }) => type === 'tutorial') ? COMPANION : lessonViews;
 }
 
-/** @param children buttons before the one that leaves the lesson */
+/** A challenge outside a lesson has a header of the same form. @param children buttons before the one that leaves the lesson */
 export function LessonHeader({ children }: { readonly children?: ReactNode }) {
   const views = useStepViews();
-  return <ErrorBoundary>{!useIsStarting() && views && <views.LessonHeader>{children}</views.LessonHeader>}</ErrorBoundary>;
+  const hasChallenge = useHasChallenge();
+  const header = views ? <views.LessonHeader>{children}</views.LessonHeader> : hasChallenge && <ChallengeHeader />;
+  return <ErrorBoundary>{!useIsStarting() && header}</ErrorBoundary>;
 }
 
 export function LessonNavigation() {

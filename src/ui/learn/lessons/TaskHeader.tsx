@@ -1,0 +1,30 @@
+/** The header that lessons, challenges and the article's companion share: a title, the state, and the button to leave. */
+import type { ComponentProps, ReactNode } from 'react';
+import { CloseButton } from '../../components/Button.tsx';
+import { useTextForm } from '../../core/views/textForm.ts';
+import styles from './LessonHeader.module.css';
+
+interface TaskHeaderProps extends Omit<ComponentProps<'section'>, 'className' | 'title'> {
+  /** Stands before the title in bold, such as a lesson's number. */
+  readonly prefix?: string | undefined;
+  readonly title: ReactNode;
+  readonly state: ReactNode;
+  /** Undefined: the user leaves by another control. */
+  readonly close: { readonly label: string; readonly action?: string; readonly onClick: () => void } | undefined;
+}
+
+/** @param children buttons before the one that leaves */
+export function TaskHeader({ prefix, title, state, close, children, ...props }: TaskHeaderProps) {
+  return (
+    <section className={styles.head} data-form={useTextForm()} {...props}>
+      <div className={styles.position}>
+        <p className={styles.title}>
+          {prefix && <b>{prefix}</b>} <span>{title}</span>
+        </p>
+        {state}
+      </div>
+      {children}
+      {close && <CloseButton data-action={close.action} label={close.label} title={close.label} onClick={close.onClick} />}
+    </section>
+  );
+}
