@@ -4,20 +4,17 @@ import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { resetTab, test } from './fixtures.ts';
 import { openPage } from './helpers.ts';
-import { learnButton, showAllControls, tabTo } from './navigation.ts';
+import { learnButton, showAllControls, showAllPractice, tabTo } from './navigation.ts';
 
 for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
   test.describe(`on a ${screen}`, () => {
     test.use({ viewport });
 
-    test('four clicks start an exercise or a drill, and two keys the first lesson', async ({ page }) => {
+    test('three clicks start an exercise, a challenge or a drill, and two keys the first lesson', async ({ page }) => {
       const catalog = page.getByRole('dialog', { name: 'Learn' });
       const button = (name: string | RegExp) => catalog.getByRole('button', { name });
-      async function choose(kind: RegExp, item: string): Promise<void> {
-        for (const target of [learnButton(page), button(/^Practice$/), catalog.getByText(kind), button(item)]) {
-          await expect(target).toBeInViewport();
-          await target.click();
-        }
+      async function choose(item: string | RegExp): Promise<void> {
+        for (const target of [learnButton(page), button(/^Practice$/), button(item)]) await target.click();
       }
       await openPage(page);
 
@@ -37,7 +34,8 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await expectAccessible(page, { within: 'dialog' });
         await tabTo(page, button(/^Practice$/), 'Shift+Tab');
         await page.keyboard.press('Enter');
-        await tabTo(page, catalog.getByText(/^Scenes/));
+        await expectAccessible(page, { within: 'dialog' });
+        await tabTo(page, catalog.getByRole('region', { name: 'Explore' }).getByRole('button', { name: 'Show all' }));
         await page.keyboard.press('Enter');
         await tabTo(page, button('A partition with two leaders'));
         await page.keyboard.press('Escape');
@@ -45,12 +43,17 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
       });
 
       await test.step('an exercise on elections, whose score the catalog shows', async () => {
-        await choose(/^Exercises/, 'Granting a vote');
+        await choose('Elections: mixed');
         const practice = page.getByRole('dialog', { name: 'Practice' });
+        await practice.getByRole('button', { name: 'Other exercises' }).click();
+        await showAllPractice(page);
+        await expect(catalog.locator('[data-prerequisite]')).toHaveCount(0);
+        await button('Granting a vote').click();
         await expect(practice).toContainText('Do you grant this vote?');
         await practice.getByRole('button', { name: /^A / }).click();
         await practice.getByRole('button', { name: 'Other exercises' }).click();
-        await catalog.getByText(/^Exercises/).click();
+        await expect(button('Elections: mixed')).toContainText('of 1 correct');
+        await showAllPractice(page);
         await expect(button('Granting a vote')).toContainText('of 1 correct');
         await expect(button('Term and role')).not.toContainText('correct');
       });
@@ -73,11 +76,31 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await showAllControls(page);
       });
 
-      await choose(/^Incident drills/, 'Every write fails');
+      const header = page.locator('[data-region="challengeHeader"]');
+      await test.step('a challenge opens without its lesson', async () => {
+        await choose(/^Why 2N\+1\?.*Challenge/);
+        await expect(header).toContainText('Challenge Why 2N+1?');
+        await expect(page.locator('[data-challenge="open"]')).toBeVisible();
+        await expect(page.locator('[data-lesson]')).toHaveCount(0);
+        await header.getByRole('button', { name: 'Leave the challenge' }).click();
+        await expect(page.locator('[data-challenge]')).toHaveCount(0);
+      });
+
+      await choose('Every write fails');
       await expect(page.locator('[data-region="operator"] [data-challenge]')).toBeVisible();
+      await expect(header).toContainText('Incident drill Every write fails');
     });
   });
 }
+
+test('Practice shows its three groups at once on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page);
+  await learnButton(page).click();
+  await page.locator('dialog [data-section="practice"]').click();
+  for (const name of ['Answer questions', 'Solve a problem', 'Explore'])
+    await expect(page.getByRole('region', { name }).locator('[data-item]').first()).toBeInViewport();
+});
 
 test('the first screen in Chinese leads to the article, whose topics can be searched', async ({ page }) => {
   await page.goto('./');

@@ -101,12 +101,17 @@ async function openCatalogSection(page: Page, section: string): Promise<void> {
   await page.locator(`dialog [data-section="${section}"]`).click();
 }
 
+/** Expands the three groups of Learn's Practice page. */
+export async function showAllPractice(page: Page): Promise<void> {
+  for (let group = 0; group < 3; group++) await page.locator('dialog [data-action="showAllRows"]').nth(group).click();
+}
+
 /** @param id of a lesson, drill, scene or switch, or practice, mystery or lab */
 export async function openFromCatalog(page: Page, id: string): Promise<void> {
   const item = page.locator(`[data-item="${id}"]`);
   const isLesson = /^(intro|L\d+)$/.test(id);
   await openCatalogSection(page, isLesson ? 'all' : 'practice');
-  if (!isLesson) await page.locator('dialog details', { has: item }).locator('summary').click();
+  if (!isLesson) await showAllPractice(page);
   await page.locator('dialog').locator(item).click();
 }
 

@@ -4,7 +4,7 @@ import { GENERATOR_1_KINDS, generateExercise, nextExercise } from '../../src/pra
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, openUnseeded } from './helpers.ts';
-import { whenAutosaving } from './navigation.ts';
+import { showAllPractice, whenAutosaving } from './navigation.ts';
 
 test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
   const seed = [...Array(100).keys()].find((each) => nextExercise(each, GENERATOR_1_KINDS, []).kind === 'append') ?? 0;
@@ -80,7 +80,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
 
   await test.step('an exercise on the store draws its request on the chart, only after the answer', async () => {
     await dialog.getByRole('button', { name: 'Other exercises' }).click();
-    await page.getByText(/^Exercises/).click();
+    await showAllPractice(page);
     await page.getByRole('button', { name: /^What a get returns/ }).click();
     const command = await dialog.locator('[data-asked] code').innerText();
     await expect(dialog.locator('[data-chart]')).toHaveCount(0);
@@ -92,7 +92,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
 
   await test.step('the charts of both txns come into view with the verdict', async () => {
     await dialog.getByRole('button', { name: 'Other exercises' }).click();
-    await page.getByText(/^Exercises/).click();
+    await showAllPractice(page);
     await page.getByRole('button', { name: /^Racing txns/ }).click();
     await dialog.locator('[data-exercise="txn"] [data-answer="A"]').click();
     await expect(dialog.locator('[data-chart] [data-request]').nth(1)).toBeInViewport();

@@ -1,7 +1,7 @@
 /** Opens built-in content by kind and id, from a menu, a list or a URL parameter (`?lesson=`, `?drill=`, `?scene=`, `?lab=`). */
 
 import { isOwnLessonId } from '../../base/index.ts';
-import { DRILLS, LESSONS, loadDrill, loadLabRun, loadScene, SCENES } from '../../lessons/index.ts';
+import { DRILLS, LESSONS, loadDrill, loadLabRun, loadLesson, loadScene, SCENES } from '../../lessons/index.ts';
 import { isUnsafeSwitch } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { SCENE } from '../core/stores/activity.ts';
@@ -48,6 +48,18 @@ export async function openContent(app: AppServices, link: ContentLink, signal = 
         ? await (await import('./lessons/ownLessons.ts')).openStoredLesson(app, link.id, signal)
         : await CONTENT[link.kind](app, link.id.normalize('NFKC').trim().toLowerCase(), signal);
     if (!isKnown) app.overlay.getState().open('unknownLink', link);
+  } catch {
+    app.actions.reportChunkError();
+  }
+}
+
+/** Opens a built-in lesson's challenge without the lesson. */
+export async function openLessonChallenge(app: AppServices, lessonId: string): Promise<void> {
+  const signal = beginOpenRequest(app);
+  try {
+    const { title, challenge } = await loadLesson(lessonId);
+    if (signal.aborted || challenge === undefined) return;
+    openChallenge(app, { ...challenge, run: { ...challenge.run, title: title[languageOf(app)] } }, { activity: SCENE });
   } catch {
     app.actions.reportChunkError();
   }

@@ -2,12 +2,13 @@
 /** The pages of Learn, and where Start or Continue leads. */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
-import { DRILLS, LESSONS, lessonNumber, lessonsOf, PATH_IDS, SCENES } from '../../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonNumber, lessonsOf, loadLesson, PATH_IDS, SCENES } from '../../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
-import { lessonsPage, practicePage } from '../../../src/ui/learn/catalog/catalogPages.ts';
+import { lessonsPage } from '../../../src/ui/learn/catalog/catalogPages.ts';
 import { nextLesson } from '../../../src/ui/learn/catalog/nextLesson.ts';
+import { practiceGroups } from '../../../src/ui/learn/catalog/practiceGroups.ts';
 import { createInlineApp } from './tutorial/inlineApp.ts';
 
 const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
@@ -15,7 +16,8 @@ const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
 
 test('All lessons has every lesson with its question, and Practice has everything else, once', () => {
   const context = { app: createInlineApp(false), messages: ENGLISH, language: 'en', progress: {} } as const;
-  const [lessons, practice] = [lessonsPage, practicePage].map((page) => page(context).sections?.flatMap(({ rows }) => rows));
+  const lessons = lessonsPage(context).sections?.flatMap(({ rows }) => rows);
+  const practice = practiceGroups(context).flatMap(({ kinds }) => kinds.flatMap(({ rows }) => rows));
   expect(idsOf(lessons?.filter(({ description }) => description?.endsWith('?')))).toEqual(idsOf(LESSONS));
   const others = idsOf([...DRILLS, ...SCENES, ...EXERCISE_KINDS, ...EXHIBITS, ...UNSAFE_SWITCHES, 'lab', 'mystery', 'practice']);
   expect(
@@ -23,6 +25,17 @@ test('All lessons has every lesson with its question, and Practice has everythin
       .filter((id) => others.includes(id))
       .sort(),
   ).toEqual(others.sort());
+});
+
+test('Practice lists the challenge of every lesson that has one, and marks those that are solved', async () => {
+  const progress = { L02: { step: 0, isDone: true, isMet: false }, L05: { step: 0, isDone: false, isMet: true } };
+  const kinds = practiceGroups({ app: createInlineApp(false), messages: ENGLISH, language: 'en', progress }).flatMap(
+    (group) => group.kinds,
+  );
+  const rows = kinds.find(({ title }) => title === ENGLISH.catalog.challenges.title)?.rows;
+  const lessons = await Promise.all(LESSONS.map(({ id }) => loadLesson(id)));
+  expect(idsOf(rows)).toEqual(lessons.filter(({ challenge }) => challenge !== undefined).map(({ id }) => `challenge-${id}`));
+  expect(idsOf(rows?.filter(({ details }) => details?.includes(ENGLISH.catalog.isDone)))).toEqual(['challenge-L05']);
 });
 
 test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, and no other has a number', (path) => {

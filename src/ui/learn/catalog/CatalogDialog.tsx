@@ -16,7 +16,9 @@ import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { pathChoice } from '../lessons/storedPath.ts';
 import { articlePage } from './articlePage.ts';
 import styles from './CatalogDialog.module.css';
-import { type CatalogPage, lessonsPage, practicePage } from './catalogPages.ts';
+import { type CatalogPage, lessonsPage } from './catalogPages.ts';
+import { PracticeGroupList } from './PracticeGroupList.tsx';
+import { practiceGroups } from './practiceGroups.ts';
 import { RowList } from './RowList.tsx';
 
 const Homework = lazyComponent(
@@ -41,7 +43,7 @@ export function CatalogDialog({ initialTab }: OverlayProps['catalog']) {
   const context = { app, messages, language: useLanguage(), progress };
   const pages = new Map<string, CatalogPage>(PATH_IDS.map((id) => [id, lessonsPage(context, id)]))
     .set('article', articlePage(context, search))
-    .set('practice', practicePage(context))
+    .set('practice', texts.practice)
     .set('all', lessonsPage(context));
   if (hasLessons || initialTab === 'mine')
     pages.set('mine', { name: texts.mine.title, about: texts.mine[hasLessons ? 'about' : 'none'] });
@@ -98,10 +100,14 @@ export function CatalogDialog({ initialTab }: OverlayProps['catalog']) {
               </form>
             )}
           </header>
+          {tab === 'practice' &&
+            practiceGroups(context).map((group) => (
+              <PracticeGroupList key={group.title} group={group} pageUrl={pageUrl} onClose={close} />
+            ))}
           {tab === 'mine' && <MyLessonList />}
           {tab === 'homework' && <Homework />}
           {sections.map((section) => (
-            <details key={section.title} open={tab !== 'practice'}>
+            <details key={section.title} open>
               <summary>
                 {section.title} <small className={styles.about}>{section.about}</small>
               </summary>

@@ -1,12 +1,11 @@
-/** A list of content to open. A row may have buttons to start over, to copy its link and to open the lesson to take first. */
+/** A list of content to open. A row may have buttons to start over and to copy its link. */
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { CopyLinkButton } from '../lessons/CopyLinkButton.tsx';
-import { PrerequisiteLink } from '../practice/PrerequisiteLink.tsx';
 import type { CatalogRow } from './catalogPages.ts';
 import styles from './RowList.module.css';
 
-interface RowListProps {
+export interface RowListProps {
   readonly rows: readonly CatalogRow[];
   /** Undefined: no links. */
   readonly pageUrl?: string | undefined;
@@ -22,8 +21,8 @@ export function RowList({ rows, pageUrl, onClose }: RowListProps) {
   }
   return (
     <ul className={styles.list}>
-      {rows.map(({ id, title, details = [], description, link, open, restart, exercise }) => (
-        <li key={id} className={exercise && styles.exercise}>
+      {rows.map(({ id, title, details = [], description, link, open, restart }) => (
+        <li key={id}>
           <button type="button" className={styles.row} data-item={id} onClick={() => run(open)}>
             <span>{title}</span>
             <small>{details.filter(Boolean).join(' · ')}</small>
@@ -31,11 +30,6 @@ export function RowList({ rows, pageUrl, onClose }: RowListProps) {
           </button>
           {restart && <Button onClick={() => run(restart)}>{texts.startOver}</Button>}
           {link && pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?${link.kind}=${link.id}`} isIconOnly />}
-          {exercise && (
-            <div className={styles.prerequisite}>
-              <PrerequisiteLink kind={exercise} onLeave={onClose} />
-            </div>
-          )}
         </li>
       ))}
     </ul>

@@ -1,28 +1,13 @@
-/** Builds the pages of Learn for a path, all lessons and practice: sections of rows, with their texts, progress and actions. */
+/** Builds the pages of Learn for a path and for all lessons: sections of rows, with their texts, progress and actions. */
 import type { Language, Messages } from '../../../i18n/index.ts';
-import {
-  CHAPTERS,
-  DRILLS,
-  type LessonSummary,
-  lessonsOf,
-  numberedTitle,
-  PATHS,
-  type PathId,
-  SCENES,
-  TOPIC_IDS,
-  type TopicId,
-} from '../../../lessons/index.ts';
-import { EXERCISE_KINDS, type ExerciseKind } from '../../../practice/index.ts';
+import { CHAPTERS, DRILLS, type LessonSummary, lessonsOf, numberedTitle, PATHS, type PathId } from '../../../lessons/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
-import { listSwitches } from '../../components/unsafe/switchTable.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { type ContentLink, EXHIBITS } from '../../core/stores/overlay.ts';
+import type { ContentLink } from '../../core/stores/overlay.ts';
 import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
-import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { pathChoice, titleInCourse } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
-import { openPractice, practiceOf, scoreOf } from '../practice/state/practiceStore.ts';
 import { nextLesson } from './nextLesson.ts';
 
 export interface CatalogRow {
@@ -36,7 +21,6 @@ export interface CatalogRow {
   readonly open: () => void;
   /** Present for a lesson in progress. */
   readonly restart?: () => void;
-  readonly exercise?: ExerciseKind;
 }
 
 export interface CatalogPage {
@@ -55,15 +39,6 @@ export interface CatalogContext {
   readonly language: Language;
   readonly progress: ProgressByLesson;
 }
-
-const EXERCISES: Readonly<Record<TopicId, readonly ExerciseKind[]>> = {
-  replication: ['append', 'commit'],
-  elections: ['vote', 'termAndRole', 'electable'],
-  logSafety: ['possible', 'safe'],
-  partitions: ['history'],
-  dataModel: ['keyMetadata', 'get', 'watch', 'txn'],
-  operations: [],
-};
 
 /** Opening a lesson of a path chooses that path; looking at it does not. @param path omitted: all lessons, by topic */
 export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage {
@@ -118,63 +93,17 @@ export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage
   };
 }
 
-export function practicePage(context: CatalogContext): CatalogPage {
-  const { app, messages, language } = context;
-  const texts = messages.catalog;
-  const { open } = app.overlay.getState();
-  const scenes = SCENES.map(({ id, title, text }) => ({
-    ...linkedRow(app, 'scene', id, title[language]),
-    description: plainText(language, text),
-  }));
-  const exhibits = EXHIBITS.map((id) => ({ id, title: messages.exhibits[id].title, open: () => open('exhibit', { exhibit: id }) }));
-  const switches = TOPIC_IDS.flatMap((id) => listSwitches(({ topic }) => topic === id, 'position'));
-  const lab = [
-    { id: 'lab', title: messages.topbar.labCommand.text, open: () => open('lab') },
-    linkedRow(app, 'lab', 'mystery', messages.mystery.title),
-    ...labRows(context, switches),
-  ];
-  return {
-    ...texts.practice,
-    sections: [
-      { ...texts.exercises, rows: exerciseRows(context) },
-      { ...texts.drills, rows: drillRows(context) },
-      { ...texts.scenes, rows: scenes },
-      { ...texts.exhibits, rows: exhibits },
-      { ...texts.labRuns, rows: lab },
-    ],
-  };
-}
-
-function exerciseRows({ app, messages: { catalog, practice } }: CatalogContext): readonly CatalogRow[] {
-  const { results } = practiceOf(app).getState();
-  const row = (id: string, title: string, kinds: readonly ExerciseKind[]): CatalogRow => ({
-    id,
-    title,
-    link: { kind: 'practice', id: kinds.join(',') },
-    open: () => openPractice(app, kinds),
-  });
-  const byTopic = TOPIC_IDS.flatMap((topic) => {
-    const rows = EXERCISES[topic].map((kind) => {
-      const answers = results.filter((result) => result.kind === kind);
-      const score = answers.length > 0 && practice.score(...scoreOf(answers));
-      return { ...row(kind, practice.kinds[kind], [kind]), exercise: kind, details: [score, catalog.topics[topic]] };
-    });
-    return rows.length > 1 ? [...rows, row(topic, catalog.mixedInTopic(catalog.topics[topic]), EXERCISES[topic])] : rows;
-  });
-  return [row('practice', catalog.mixed, EXERCISE_KINDS), ...byTopic];
-}
-
-function drillRows({ app, messages: { catalog }, language, progress }: CatalogContext): readonly CatalogRow[] {
+export function drillRows({ app, messages: { catalog }, language, progress }: CatalogContext): readonly CatalogRow[] {
   return DRILLS.map(({ id, title, minutes }) => ({
     ...linkedRow(app, 'drill', id, title[language]),
     details: [progress[id]?.isMet === true && catalog.isDone, catalog.minutes(minutes)],
   }));
 }
 
-function labRows({ app, messages }: CatalogContext, switches: readonly UnsafeSwitch[]): readonly CatalogRow[] {
+export function labRows({ app, messages }: CatalogContext, switches: readonly UnsafeSwitch[]): readonly CatalogRow[] {
   return switches.map((id) => linkedRow(app, 'lab', id, messages.lab.switches[id].title));
 }
 
-function linkedRow(app: AppServices, kind: ContentLink['kind'], id: string, title: string): CatalogRow {
+export function linkedRow(app: AppServices, kind: ContentLink['kind'], id: string, title: string): CatalogRow {
   return { id, title, link: { kind, id }, open: () => void openContent(app, { kind, id }) };
 }
