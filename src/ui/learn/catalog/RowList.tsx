@@ -20,7 +20,7 @@ export function RowList({ rows, pageUrl, onClose }: RowListProps) {
     action();
   }
   return (
-    <ul className={styles.list}>
+    <ul className={styles.list} data-has-links={pageUrl !== undefined && rows.some(({ link }) => link !== undefined)}>
       {rows.map(({ id, title, details = [], description, link, open, restart }) => (
         <li key={id}>
           <button type="button" className={styles.row} data-item={id} onClick={() => run(open)}>

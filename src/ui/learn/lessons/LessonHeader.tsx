@@ -3,6 +3,8 @@
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { type BilingualText, INTRO_ID, INTRO_SECTIONS, lessonNumber } from '../../../lessons/index.ts';
 import { IconButton } from '../../components/Button.tsx';
+import styles from '../../components/TaskHeader.module.css';
+import { TaskHeader } from '../../components/TaskHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
@@ -11,12 +13,10 @@ import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { ChallengeStatus } from '../challenge/ChallengeHeader.tsx';
-import styles from './LessonHeader.module.css';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
 import { chosenPath } from './storedPath.ts';
-import { TaskHeader } from './TaskHeader.tsx';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 /** @param children the layout's buttons */

@@ -4,6 +4,7 @@
  */
 
 import { Button, IconButton } from '../../components/Button.tsx';
+import styles from '../../components/TaskHeader.module.css';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage, useRunState } from '../../core/hooks.ts';
@@ -12,7 +13,6 @@ import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { PointerIcon } from '../../regions/stage/ActionTarget.tsx';
 import { endingActions } from './endingActions.ts';
-import styles from './LessonHeader.module.css';
 import { buttonOf, isHandedOver, isInScene, type LessonState, returnsToEnding } from './player/lessonState.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 

@@ -1,8 +1,8 @@
 /** The header that lessons, challenges and the article's companion share: a title, the state, and the button to leave. */
 import type { ComponentProps, ReactNode } from 'react';
-import { CloseButton } from '../../components/Button.tsx';
-import { useTextForm } from '../../core/views/textForm.ts';
-import styles from './LessonHeader.module.css';
+import { useTextForm } from '../core/views/textForm.ts';
+import { CloseButton } from './Button.tsx';
+import styles from './TaskHeader.module.css';
 
 interface TaskHeaderProps extends Omit<ComponentProps<'section'>, 'className' | 'title'> {
   /** Stands before the title in bold, such as a lesson's number. */
