@@ -134,15 +134,12 @@ test('PageDown alone goes through a lesson, past its question and on to the next
 });
 
 test('a step’s action is named on one button', async ({ page }) => {
-  await openUnseeded(page, './?lesson=L05');
-  const action = page.getByRole('button', { name: 'Crash n1', exact: true });
-  await expect(action).toBeVisible();
+  await openUnseeded(page);
   await openClassSetup(page);
-  const opening = page.waitForEvent('popup');
-  await page.getByRole('button', { name: 'Start with speaker notes' }).click();
-  const notes = await opening;
-  await expect(notes.getByRole('button', { name: 'Crash n1', exact: true })).toBeVisible();
-  await notes.close();
-  await expect(page.locator('[data-has-notes]')).toBeAttached();
-  await expect(action).toHaveCount(1);
+  await page.getByRole('dialog').getByRole('combobox').selectOption('L05');
+  await page.locator('[data-action="startClass"]').click();
+  await expect(page.locator('[data-lesson="L05"]')).toHaveAttribute('data-where', 'step');
+  const forward = page.locator('[data-has-notes] button').first();
+  await expect(forward).toHaveText('Next');
+  await expect(page.getByRole('button', { name: 'Crash n1', exact: true })).toHaveCount(1);
 });
