@@ -229,7 +229,7 @@ export function paletteEntries(page: PageCommandContext, others: readonly PageCo
       command,
       group,
       titles: rows.map((row) => row.command.text),
-      aliases: ALIASES[key]?.split(', ') ?? [],
+      aliases: ALIASES[kindOf(key)]?.split(', ') ?? [],
       categories: [
         KEYWORDS[key] ?? '',
         key.startsWith('lessons/') ? command.id : '',
@@ -247,12 +247,16 @@ export function paletteEntries(page: PageCommandContext, others: readonly PageCo
 export function paletteResults(entries: readonly PaletteEntry[], query: string): readonly PaletteEntry[] {
   const found = search(entries, query);
   const isEnabled = ({ command }: PaletteEntry) => command.disabledReason === undefined;
-  const kindOf = ({ key }: PaletteEntry) => key.replace(/-n\d+/g, '');
   return found.filter((entry) => {
     if (isEnabled(entry)) return true;
-    const alike = found.filter((other) => kindOf(other) === kindOf(entry));
+    const alike = found.filter((other) => kindOf(other.key) === kindOf(entry.key));
     return alike[0] === entry && !alike.some(isEnabled);
   });
+}
+
+/** The same for a command of any member or link. */
+function kindOf(key: string): string {
+  return key.replace(/-n\d+/g, '');
 }
 
 /** Replaces a submenu with its rows, which its label also finds. */

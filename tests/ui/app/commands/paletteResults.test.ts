@@ -12,7 +12,7 @@ import { createSceneRun } from '../../inlineRun.ts';
 
 /** What a teacher or a student types, by the entry that must come first. */
 const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
-  'playback/stepBack': ['rewind', 'go back', '回退', '倒带', '上一步'],
+  'playback/stepBack': ['rewind', 'time travel', 'go back', '回退', '倒带', '上一步'],
   'playback/undo': ['undo', 'how do I undo', '撤销', '撤回'],
   'playback/again': ['replay', 'again', '重放', '回放'],
   'playback/play': ['pause', 'play', '暂停', '播放'],
@@ -23,7 +23,7 @@ const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'help/legend': ['legend', 'show the legend', 'colours', '图例'],
   'help/glossary': ['glossary', '术语表'],
   'page/help': ['help', 'manual', '帮助'],
-  'learn/practice': ['challenge', 'challenges', 'quiz', 'exercises', '挑战', '测验', '刷题'],
+  'learn/practice': ['challenge', 'challenges', 'quiz', 'practise elections', 'exercises', '挑战', '测验', '刷题'],
   'learn/catalog': ['course', 'lessons', '课程'],
   'teach/assignments': ['homework', '作业', '怎么布置作业'],
   'teach/grade': ['grade', 'scores', '评分'],
@@ -43,8 +43,11 @@ const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'cluster/addMember': ['add node', '扩容'],
   'views/console': ['terminal', 'command line', '命令行'],
   'views/inspector': ['why', '为什么'],
-  'quickActions/heal': ['heal', 'fix the network', '修复', '恢复网络'],
+  'quickActions/heal': ['heal', 'fix the network', '修复', '恢复', '恢复网络'],
   'quickActions/stop': ['kill the leader', 'crash leader'],
+  'links/slow-n1-n2': ['lag'],
+  'links/loss-n2-n3': ['packet loss n2 n3'],
+  'runs/compareSaved': ['compare'],
   'lessons/L03': ['L03'],
 };
 
