@@ -156,7 +156,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['panels', SWITCH, 'switches', 'internals'],
   ['time views', 'put pet dog', 'internals'],
   ['time views', /stale/i, 'outcomes'],
-  ['menus', ENGLISH.persistence.exportImage, 'internals'],
+  ['menus', ENGLISH.commands.compare, 'internals'],
   ['search', 'members/stop-n1', 'internals'],
   ['image', 'No fault tolerance', 'explanations'],
   ['image', 'cat (stale)', 'outcomes'],

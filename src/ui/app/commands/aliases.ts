@@ -35,7 +35,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
   'cluster/clusterSettings': 'settings, options, preferences, configure, heartbeat interval, 设置, 选项, 参数, 心跳间隔',
   'cluster/addMember': 'add a member, scale up, 添加节点, 加节点, 扩容',
   'cluster/crashAll': 'power cut, blackout, 停电',
-  'cluster/chaos': 'random, random faults, chaos monkey, 随机, 随机故障',
+  'cluster/chaos': 'faults, random, random faults, chaos monkey, 随机, 随机故障',
   'cluster/workload': 'traffic, stress test, load test, benchmark, 流量, 压测, 压力测试',
   'links/slow': 'lag, delay, slow network, 卡顿, 网络慢',
   'links/loss': 'packet loss',

@@ -41,10 +41,10 @@ export function quickActionCommands(context: PageCommandContext): readonly PageC
   ].filter((command) => command !== false);
 }
 
-/** @param only the id of one item of the member menu; omitted: all items that concern the member itself */
-export function memberCommands(context: PageCommandContext, only?: string): readonly PageCommand[] {
+/** The items of each member's menu that concern that member. */
+export function memberCommands(context: PageCommandContext): readonly PageCommand[] {
   const menu = menuContextOf(context);
-  const isIncluded = ({ id }: Item) => (only === undefined ? id !== 'addLearner' && id !== 'addMember' : id === only);
+  const isIncluded = ({ id }: Item) => id !== 'addLearner' && id !== 'addMember';
   return membersOf(menu).flatMap((member) =>
     withDisabled(memberMenuItems(member, menu).flat(), memberToggles(member, menu, context.messages))
       .filter(isIncluded)

@@ -74,7 +74,7 @@ const playback: CommandGroup = ({ app, messages }) => {
   ];
 };
 
-/** The views, the console, the Store's details and the panels. The Rules panel is a row of the Teach menu. */
+/** The views, the console, the Store's details and the panels. The command table has the Rules panel. */
 const views: CommandGroup = ({ app, messages }) => [
   ...VIEWS.map((id) => ({
     id,
@@ -271,7 +271,5 @@ function rowsOf(context: PageCommandContext): ReadonlyMap<string, Pick<PaletteEn
       .flatMap(withoutSubmenus)
       .map((command) => [`${groupId}/${command.id}`, { command, group }] as const),
   );
-  // The Cluster menu repeats some commands of the members.
-  const keys = new Set(rows.map(([key]) => key));
-  return new Map(rows.filter(([key, { command }]) => !key.startsWith('cluster/') || !keys.has(`members/${command.id}`)));
+  return new Map(rows);
 }

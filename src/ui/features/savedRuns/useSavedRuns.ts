@@ -1,4 +1,4 @@
-/** State and operations of the dialogs that list saved runs. A deletion can be undone in the dialog, or from a toast after it closes. */
+/** State and operations of the dialogs that list saved runs. A deletion can be undone there, or from a toast afterwards. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';

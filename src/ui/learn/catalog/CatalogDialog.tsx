@@ -1,6 +1,6 @@
 /** The Learn dialog. Its one navigation lists the paths, the article, practice, all lessons, My lessons and My homework. */
 import { useRef, useState } from 'react';
-import { INTRO_ID, PATH_IDS } from '../../../lessons/index.ts';
+import { PATH_IDS } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -13,7 +13,7 @@ import { storedAssignments } from '../../persistence/storedAssignments.ts';
 import { MyLessonList } from '../editor/MyLessonList.tsx';
 import { myLessons } from '../editor/myLessons.ts';
 import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import { pathChoice } from '../lessons/storedPath.ts';
+import { pathInLearn } from '../lessons/storedPath.ts';
 import { articlePage } from './articlePage.ts';
 import styles from './CatalogDialog.module.css';
 import { type CatalogPage, lessonsPage } from './catalogPages.ts';
@@ -34,8 +34,7 @@ export function CatalogDialog({ initialTab }: OverlayProps['catalog']) {
   const [progress] = useState(readProgress);
   const [hasHomework] = useState(() => storedAssignments().some(({ isOwn }) => !isOwn));
   const [hasLessons] = useState(() => myLessons().length > 0);
-  const isNewcomer = Object.keys(progress).every((id) => id === INTRO_ID);
-  const [tab, setTab] = useState<string>(initialTab ?? pathChoice.read() ?? (isNewcomer ? 'beginners' : 'all'));
+  const [tab, setTab] = useState<string>(initialTab ?? pathInLearn() ?? 'all');
   const [search, setSearch] = useState('');
   const nextButton = useRef<HTMLButtonElement>(null);
   const currentTab = useRef<HTMLButtonElement>(null);
