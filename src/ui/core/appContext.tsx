@@ -120,9 +120,8 @@ export function createAppServices(
     sequence.getState().setListFilter({ member: 0, text: '' });
     stageTool.getState().leave();
     pageState.getState().setEditedAnnotation(undefined);
-    // Its Undo would apply to the wrong run.
-    const toast = toasts.getState().current;
-    if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
+    // The toast would describe the wrong run, and so would its Undo.
+    toasts.getState().dismissAction();
   });
   const runInNewBranch = (act: () => void) => {
     // Later actions belong to the branch, even the one that would advance the lesson.

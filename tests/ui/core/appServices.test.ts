@@ -377,6 +377,15 @@ describe('actions', () => {
 });
 
 describe('replacing the cluster', () => {
+  it('removes the toast of an action on the old cluster', () => {
+    const app = createAppServices(document.documentElement, createSettings(undefined), createSceneRun('single'), () =>
+      createSceneRun('single'),
+    );
+    app.toasts.getState().show({ text: () => 'Undone', undo: undefined, tone: 'done' });
+    replaceRun(app, { run: createSceneRun('single') });
+    expect(app.toasts.getState().current).toBeUndefined();
+  });
+
   it('keeps the previous run for going back, and disposes of older ones', { tags: 'long' }, () => {
     const ended: Run[] = [];
     const start = (): Run => {

@@ -62,7 +62,7 @@ it('moves stopped members but not the last of a side, and records nothing for mo
   await pass(app, 0.01);
   for (const member of [2, 1]) app.actions.moveToOtherSide(member);
   expect(sidesOf(app)).toBe('1 | 2,3,4,5');
-  const menuItems = memberCommands({ app, messages: ENGLISH } as never, 'move'); // it reads no other field
+  const menuItems = memberCommands({ app, messages: ENGLISH } as never); // it reads no other field
   menuItems.find(({ id }) => id === 'move-n2')?.run?.();
   expect([sidesOf(app), runOf(app).state().waiting]).toEqual(['1,2 | 3,4,5', []]);
 });

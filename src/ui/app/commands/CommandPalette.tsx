@@ -90,14 +90,15 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
 }
 
 function Result({ entry: { command, group } }: { readonly entry: PaletteEntry }) {
-  const { text, chosen, keys, section } = command;
+  const { text, chosen, keys, section, home } = command;
+  const place = section === undefined ? group : `${group} › ${section}`;
   const note = command.disabledReason ?? command.note;
   return (
     <>
       <span className={styles.text}>
         {text} {chosen === true && <Icon name="check" />} {keys !== undefined && <kbd translate="no">{keys}</kbd>}
       </span>
-      <span className={styles.group}>{section === undefined ? group : `${group} › ${section}`}</span>
+      <span className={styles.group}>{home ?? place}</span>
       {note !== undefined && <span className={styles.note}>{note}</span>}
     </>
   );

@@ -7,7 +7,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
   'lessons/intro': 'getting started, tour, 入门, 新手',
   'quickActions/heal': 'heal, heal network, heal partition, 修复, 恢复, 恢复网络, 修复网络, 修复分区',
   'quickActions/cut': 'unplug, 断网, 拔网线',
-  'quickActions/split': 'network partition, 分区',
+  'quickActions/split': 'network partition, network split, 分区',
   'quickActions/put': 'write, set a value, 写入, 写数据',
   'quickActions/startAll': 'start all members, 启动所有节点',
   'page/send': 'copy link, URL, QR code, send, embed, 复制链接, 二维码, 嵌入',

@@ -22,8 +22,8 @@ export interface PageCommand {
   readonly isToggle?: boolean;
   /** The row and its submenu are left out while this is withheld. Omitted: the internals, so a drill hides a new row. */
   readonly reveals?: Reveals;
-  /** No menu of the top bar has it, because its home is a button or another menu. */
-  readonly isOnlyInPalette?: boolean;
+  /** The name of the button or other menu that has it. Its own menu then leaves it out, and the palette names this place. */
+  readonly home?: string | undefined;
   /** Opens in a menu. The palette lists these rows in place of their parent. */
   readonly submenu?: readonly PageCommand[];
   /** Omitted for a submenu's parent, and for a glossary term, whose note is its definition. */

@@ -71,8 +71,7 @@ const cluster: CommandGroup = (context) => {
     ...section(text.thisCluster, [
       { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
       { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
-      // The Faults popup has these.
-      ...withHomeElsewhere(app.arrangement.getState().drawn.panels, [
+      ...withHome(app.arrangement.getState().drawn.panels && chrome.faults, [
         !app.pageState.getState().challengeActions && { id: 'crashAll', text: chrome.crashAll, run: () => actions.crashAll() },
         chaos(context),
       ]),
@@ -122,8 +121,7 @@ const teach: CommandGroup = ({ app, messages }) => {
       text: text.grade,
       run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
     },
-    // The views' More menu has this.
-    ...withHomeElsewhere(drawn.panels && !isProjected, [
+    ...withHome(drawn.panels && !isProjected ? chrome.more : undefined, [
       {
         id: 'rules',
         text: text.rulesPanel,
@@ -134,8 +132,7 @@ const teach: CommandGroup = ({ app, messages }) => {
         },
       },
     ]),
-    // Learn has this.
-    ...withHomeElsewhere(true, [
+    ...withHome(messages.topbar.learn, [
       { id: 'myLessons', reveals: 'nothing', text: catalog.mine.title, run: () => open('catalog', { initialTab: 'mine' }) },
     ]),
   ];
@@ -173,9 +170,8 @@ const runs: CommandGroup = ({ app, messages }) => {
           }),
       },
     ]),
-    // Share and the top bar have these.
-    ...withHomeElsewhere(true, [
-      { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
+    ...withHome(persistence.share, [{ id: 'image', text: persistence.exportImage, run: () => open('imageExport') }]),
+    ...withHome(text.groups.page, [
       previous !== undefined && {
         id: 'backToMyRun',
         reveals: 'nothing',
@@ -215,8 +211,7 @@ const view: CommandGroup = (context) => {
       THEMES.map((id) => ({ id, text: chrome.themes[id], chosen: id === theme, run: () => setTheme(id) })),
       'nothing',
     ),
-    // The top bar has a button for the other language.
-    ...withHomeElsewhere(true, [
+    ...withHome(messages.commands.groups.page, [
       submenu(
         'language',
         chrome.language,
@@ -237,11 +232,10 @@ const layout: CommandGroup = ({ app, messages }) => {
   const hasView = shown.desktop.panels !== 'instead' && (shown.view !== 'log' || shown.drawn.log);
   const isPresent = { stage: true, view: hasView, console: true, quorum: card, panel: shown.panels.length > 0 };
   return [
-    // The console's menu has these.
-    ...withHomeElsewhere(true, [
+    ...withHome(messages.workbench.tabs.console, [
       split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
     ]),
-    ...withHomeElsewhere(shown.drawn.panels, [
+    ...withHome(shown.drawn.panels && messages.workbench.tabs.console, [
       split !== undefined && { id: 'goCode', text: messages.console.goTitle, run: () => app.overlay.getState().open('goCode') },
     ]),
     {
@@ -288,9 +282,9 @@ function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<Comma
   return rows.map((row) => row && { ...row, section: name });
 }
 
-/** Keeps rows out of this menu while the page shows their home. The Simple view has fewer controls, and so longer menus. */
-function withHomeElsewhere(isHomeShown: boolean | undefined, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
-  return rows.map((row) => row && { ...row, isOnlyInPalette: isHomeShown === true });
+/** @param home undefined while the page does not show it, as in the Simple view. The rows then stay in this menu. */
+function withHome(home: string | undefined, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
+  return rows.map((row) => row && { ...row, home });
 }
 
 /** An empty submenu is left out. */

@@ -21,5 +21,5 @@ export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContex
         ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
       };
     });
-  return itemsOf(commandsOf(MENUS[menu], context).filter(({ isOnlyInPalette }) => !isOnlyInPalette));
+  return itemsOf(commandsOf(MENUS[menu], context).filter(({ home }) => home === undefined));
 }

@@ -116,7 +116,7 @@ function matchQuality(words: readonly string[], word: string): number {
 }
 
 function synonymsOf(word: string): readonly string[] {
-  const row = SYNONYMS.find((each) => each.includes(word)) ?? [];
+  const row = SYNONYMS.find((each) => each.includes(word) || each.includes(word.replace(/s$/, ''))) ?? [];
   return row.filter((other) => other !== word && HAN.test(other) === HAN.test(word));
 }
 

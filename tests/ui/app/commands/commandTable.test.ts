@@ -150,6 +150,8 @@ describe('the command table', { tags: 'long' }, () => {
     expect(homeless()).toEqual([]);
     const keys = ['cluster/crashAll', 'cluster/chaos', 'teach/rules', 'teach/myLessons', 'runs/image', 'view/zh'];
     expect(paletteEntries(english(app), []).map(({ key }) => key)).toEqual(expect.arrayContaining(keys));
+    const image = paletteEntries(english(app), []).find(({ key }) => key === 'runs/image');
+    expect(image?.command.home).toBe(ENGLISH.persistence.share);
     app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', timeView: undefined });
     expect(homeless()).toEqual(['crashAll', 'chaos', 'rules']);
   });

@@ -37,6 +37,7 @@ const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'runs/open': ['load', 'import', 'yesterday', "open yesterday's run", '加载', '昨天'],
   'page/send': ['copy link', 'QR code', '二维码'],
   'cluster/workload': ['traffic', 'stress test', '流量', '压测'],
+  'cluster/3': ['three nodes'],
   'cluster/chaos': ['random', '随机故障'],
   'cluster/reset': ['reset', 'start over', '重来'],
   'cluster/clusterSettings': ['settings', '设置'],
