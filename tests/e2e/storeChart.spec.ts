@@ -69,7 +69,9 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await runLine(page, `get ${JOBS[0]}`);
     await expect(keys.first()).toHaveText(/job1/);
     const { touch } = await pointersOf(page);
-    const { x, y } = await boxOf(keys.last());
+    // The fields of the selected version cover the last rows.
+    await expect(keys.first()).toBeInViewport();
+    const { x, y } = await boxOf(keys.first());
     await touch.down({ x, y });
     await touch.move({ x, y: y - 100 });
     await expect(keys.first()).not.toHaveText(/job1/);

@@ -121,7 +121,7 @@ const teach: CommandGroup = ({ app, messages }) => {
       text: text.grade,
       run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
     },
-    ...withHome(drawn.panels && !isProjected ? chrome.more : undefined, [
+    ...withHome(drawn.panels && !isProjected && !isPhone(app) ? chrome.more : undefined, [
       {
         id: 'rules',
         text: text.rulesPanel,
