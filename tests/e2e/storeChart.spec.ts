@@ -66,11 +66,15 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   });
 
   await test.step('a new request brings its rows back, and the wheel scrolls', async () => {
+    await selected.click();
+    await expect(selected).toHaveCount(0);
+    const keyCount = await keys.count();
+    // In a lower window, not all keys have a row.
+    await page.setViewportSize({ width: 1280, height: 520 });
+    await expect.poll(() => keys.count()).toBeLessThan(keyCount);
     await runLine(page, `get ${JOBS[0]}`);
     await expect(keys.first()).toHaveText(/job1/);
     const { touch } = await pointersOf(page);
-    // The fields of the selected version cover the last rows.
-    await expect(keys.first()).toBeInViewport();
     const { x, y } = await boxOf(keys.first());
     await touch.down({ x, y });
     await touch.move({ x, y: y - 100 });
@@ -83,8 +87,8 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(keys.first()).not.toHaveText(/job1/);
     await page.mouse.wheel(0, 600);
     await expect(keys.last()).toHaveText('zone');
-    await selected.click();
-    await expect(selected).toHaveCount(0);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await expect(keys).toHaveCount(keyCount);
   });
 
   await test.step('the ruler chooses an earlier revision', async () => {
