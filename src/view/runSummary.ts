@@ -23,7 +23,7 @@ export interface RequestSummary extends Interval {
   /** The ordinal of the member that was asked last; 0 = none. */
   readonly member: number;
   readonly outcome: RequestEnding;
-  /** What became of a write whose client does not know it. Absent until that is certain. */
+  /** Whether a write with an unknown outcome was lost or applied. Absent until that is certain. */
   readonly effect?: 'lost' | 'applied' | undefined;
 }
 

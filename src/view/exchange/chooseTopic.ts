@@ -8,7 +8,7 @@ import { firstIdAfter, sequenceEventAt } from '../sequence/readEvents.ts';
 import { kindIndexOf, type SequenceIndex } from '../sequence/sequenceIndex.ts';
 import { chainOf } from './causes.ts';
 
-/** What is known of a run: its events up to `live`, and the frame at the playhead. */
+/** The inputs of an exchange: the run's events up to `live`, and the frame at the playhead. */
 export interface ExchangeSource {
   readonly index: SequenceIndex;
   readonly frame: Frame;
@@ -18,7 +18,7 @@ export interface ExchangeSource {
 export interface ExchangeTopic {
   /** The events that must be shown, in time order. */
   readonly events: readonly SequenceEvent[];
-  /** What came just before an election: the candidacies of a split vote, or the old leader's stepping down. */
+  /** The role changes before an election: the candidacies of a split vote, or the old leader's stepping down. */
   readonly prelude: readonly SequenceEvent[];
   readonly request?: RequestOperation | undefined;
 }

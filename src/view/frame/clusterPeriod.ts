@@ -3,7 +3,7 @@
 /** `blocked`: the member waits for an fsync that outlasts an election timeout. */
 export type MemberCondition = 'none' | 'paused' | 'blocked' | 'learner' | 'removed';
 
-/** What the cut links mean for one member. A cut that another member's `cutOff` or one-way condition implies does not count. */
+/** The connectivity of one member. A cut that another member's `cutOff` or one-way condition implies does not count. */
 export type LinkCondition =
   | { readonly type: 'whole' }
   /** No message passes between its group and the other members, and its group is no quorum. */

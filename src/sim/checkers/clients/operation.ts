@@ -47,7 +47,7 @@ export interface HistoryOperation {
   readonly staleness: Staleness | undefined;
 }
 
-/** What the check of one response found, unless it found a violation. */
+/** The result of the linearizability check of one response, other than a violation. */
 export type CheckFinding =
   /** It fits the order of the earlier responses. */
   | 'holds'

@@ -73,7 +73,7 @@ export interface DiagramInput {
   readonly index: SequenceIndex;
   readonly segments: readonly LaneSegment[];
   readonly members: number;
-  /** What the plain diagram shows. With Details it is undefined, and the range and the filter choose the events. */
+  /** The exchange of the plain diagram. With Details it is undefined, and the range and the filter choose the events. */
   readonly exchange?: SequenceExchange | undefined;
   readonly range: TimeRange;
   readonly filter: SequenceFilter;
