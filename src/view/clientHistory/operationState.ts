@@ -13,7 +13,7 @@ export type OperationState =
   | 'unknown'
   | 'tookEffect'
   | 'lost'
-  /** Its client was told that it succeeded, but another entry has been committed in its place. */
+  /** Its client was told that it succeeded, but another entry has been committed in its place, or a new cluster lacks it. */
   | 'okButLost';
 
 /** @param hidesOutcomes leaves out what the client cannot know */
@@ -21,7 +21,7 @@ export function operationState(frame: Frame, operation: HistoryOperation, hidesO
   const { status, point } = operation;
   if (status === 'open') return 'waiting';
   if (status === 'failed' || hidesOutcomes) return status;
-  if (status === 'ok') return isReplaced(frame, operation) ? 'okButLost' : 'ok';
+  if (status === 'ok') return isLost(frame, operation) ? 'okButLost' : 'ok';
   if (point !== undefined) return 'tookEffect';
   const result = operationResult(frame, operation);
   const effect = result?.type === 'failed' ? result.effect : undefined;
@@ -30,10 +30,11 @@ export function operationState(frame: Frame, operation: HistoryOperation, hidesO
   return effect === 'lost' ? 'lost' : 'unknown';
 }
 
-function isReplaced(frame: Frame, { call, point }: HistoryOperation): boolean {
+function isLost(frame: Frame, { call, point, discardedBy }: HistoryOperation): boolean {
+  // A new cluster reuses indexes, so only the checker knows what it lacks. A later one may have brought the write back.
+  if (frame.newCluster !== undefined) return discardedBy === frame.newCluster.generation;
   const entry = frame.entryOfCall.get(call);
-  // A new cluster reuses indexes, also those of the writes that its store still holds.
-  if (entry === undefined || frame.newCluster !== undefined) return false;
+  if (entry === undefined) return false;
   const committed = committedTerm(frame, entry.index);
   if (committed === 0 || committed === entry.term) return false;
   // A request can have several entries. If one was applied, the write is lost only if committed entries were.

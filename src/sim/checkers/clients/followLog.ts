@@ -9,6 +9,7 @@ import { restoredClusterOf } from '../../run/initialCluster.ts';
 import { AppendRow, ApplyRow, BootRow, RoleRow } from '../../run/rowFields.ts';
 import { ROW_KIND, type Row } from '../../run/trace.ts';
 import { executeEntry, isRevocation } from './executeEntry.ts';
+import { savedRevisionOfRestore } from './historyQuery.ts';
 import { type AppliedEntry, revisionOf, rollBack } from './modelStore.ts';
 import { type ClientChecker, createAcknowledged, createModel, type Process, type Slot } from './state.ts';
 
@@ -64,11 +65,14 @@ function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
 
 /** The new cluster keeps the entries up to `row.index` of the generation `row.term`. */
 function beginGeneration(checker: ClientChecker, row: Row): void {
-  takeBaseline(checker, row.index);
   // A wiped member begins with an empty store, or with a restored one.
   const isWiped = checker.slots[row.a]?.isWiped === true;
   const restored = isWiped && row.index > 0 && checker.restore ? restoredClusterOf(checker.scenario, checker.restore) : undefined;
   const isFresh = row.index === 0 || restored !== undefined;
+  const keptRevision = restored === undefined ? revisionKeptBy(checker, row) : savedRevisionOfRestore(checker);
+  for (const write of checker.acknowledged.writes.values())
+    if (write.revision > keptRevision) write.discardedBy = BootRow.generation(row);
+  takeBaseline(checker, row.index);
   if (isFresh) checker.model = createModel(restored?.records.find((record) => record.type === 'snapshot'));
   else if (row.term !== checker.generation) checker.model.status = 'diverged';
   checker.generation = BootRow.generation(row);
@@ -78,6 +82,13 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
     const remaining = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= BootRow.generation(row));
     checker.proposals.set(index, remaining);
   }
+}
+
+/** The last revision in the log that a new cluster keeps; Infinity if that is unknown. */
+function revisionKeptBy({ model, generation }: ClientChecker, { term, index }: Row): number {
+  if (index === 0) return 0;
+  const last = term === generation && model.status !== 'diverged' ? chunkAt(model.entries, index) : undefined;
+  return last?.revision ?? Number.POSITIVE_INFINITY;
 }
 
 /** Cuts the model back to the entry at `index`, and forgets what clients were told. */

@@ -86,6 +86,7 @@ function operationAt(operation: Operation, time: SimTime): HistoryOperation {
     member: outcome === undefined ? 0 : (operation.server?.member ?? 0),
     point: isPlaced ? point : undefined,
     staleness: outcome === undefined ? undefined : operation.staleness,
+    discardedBy: operation.discardedBy,
   };
 }
 

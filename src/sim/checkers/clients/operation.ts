@@ -45,6 +45,8 @@ export interface HistoryOperation {
   readonly point: LinearizationPoint | undefined;
   /** Set for every answered serializable read. It is stale if `revision < newest`. */
   readonly staleness: Staleness | undefined;
+  /** The generation that began without this acknowledged write. That generation may begin after the time of the query. */
+  readonly discardedBy?: number | undefined;
 }
 
 /** The result of the linearizability check of one response, other than a violation. */

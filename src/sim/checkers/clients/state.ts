@@ -34,6 +34,8 @@ export interface Operation {
   point: LinearizationPoint | undefined;
   staleness: Staleness | undefined;
   isUndecided: boolean;
+  /** The generation that began without this acknowledged write. */
+  discardedBy?: number;
 }
 
 export interface Prediction {

@@ -4,7 +4,10 @@ import { ENGLISH, loadMessages, type Messages } from '../../../../src/i18n/index
 import { loadLabRun } from '../../../../src/lessons/index.ts';
 import {
   type Action,
+  advanceInline,
+  createInlineRun,
   freshScenario,
+  type HistoryOperation,
   type HistoryPage,
   SECOND,
   type UnsafeSwitch,
@@ -24,11 +27,16 @@ const CHINESE = await loadMessages('zh');
 const FONT_SIZE = 12;
 const measure = (text: string) => 6.5 * columnCount(text);
 
+type Script = readonly (readonly [seconds: number, action: Action])[];
+
 /** n1 leads until it is cut off, and then n2 does. */
-function runOf(script: readonly (readonly [seconds: number, action: Action])[], endSeconds: number): Run {
-  const scenario = { ...freshScenario(3, 1), electionTimeouts: { 1: [10], 2: [12], 3: [19] } };
-  const journal = script.map(([seconds, action], order) => ({ at: Math.round(seconds * SECOND), order, action }));
-  return openInlineRun(scenario, journal, endSeconds * SECOND);
+const SCENARIO = { ...freshScenario(3, 1), electionTimeouts: { 1: [10], 2: [12], 3: [19] } };
+
+const journalOf = (script: Script) =>
+  script.map(([seconds, action], order) => ({ at: Math.round(seconds * SECOND), order, action }));
+
+function runOf(script: Script, endSeconds: number): Run {
+  return openInlineRun(SCENARIO, journalOf(script), endSeconds * SECOND);
 }
 
 async function labRun(name: UnsafeSwitch): Promise<Run> {
@@ -58,6 +66,19 @@ const PARTITION = runOf(
     [8, write(7, 1, 'waits')],
   ],
   9,
+);
+
+const FORCED = runOf(
+  [
+    [1.5, write(1, 1, 'kept')],
+    [2, { type: 'crash', member: 3 }],
+    [2.1, write(2, 1, 'gone')],
+    [3, { type: 'crash', member: 1 }],
+    [3, { type: 'crash', member: 2 }],
+    [3.1, { type: 'forceNewCluster', member: 3 }],
+    [6, read(3, 3)],
+  ],
+  7,
 );
 
 const pageOf = (run: Run): Promise<HistoryPage> =>
@@ -92,19 +113,20 @@ describe('the verdict', () => {
   });
 
   it('claims no single order across a forced new cluster that lost an acknowledged write', async () => {
-    const run = runOf(
-      [
-        [2, { type: 'crash', member: 3 }],
-        [2.1, write(1, 1, 'gone')],
-        [3, { type: 'crash', member: 1 }],
-        [3, { type: 'crash', member: 2 }],
-        [3.1, { type: 'forceNewCluster', member: 3 }],
-        [6, read(2, 3)],
-      ],
-      7,
-    );
-    expect(historyVerdict(await pageOf(run), run.live()).type).toBe('restarted');
+    expect(historyVerdict(await pageOf(FORCED), FORCED.live()).type).toBe('restarted');
   });
+
+  it.each(['excused', 'replaced', 'diverged', 'unpredictable'] as const)(
+    'does not say linearizable after a check that was %s, and names its operation',
+    async (finding) => {
+      const { firstChecks, operations } = await pageOf(PARTITION);
+      const check = { finding, time: 8 * SECOND, operation: operations[0] as HistoryOperation };
+      const verdict = historyVerdict({ conflict: undefined, firstChecks: [...firstChecks, check] }, PARTITION.live());
+      const { title, sentence } = historyTexts(ENGLISH, PARTITION.frame()).verdict(verdict);
+      expect([verdict.type, title]).toEqual([finding, finding === 'excused' ? 'Not guaranteed.' : 'Not decided.']);
+      expect(sentence).toContain('put x old');
+    },
+  );
 });
 
 describe('a bar', () => {
@@ -127,6 +149,40 @@ describe('a bar', () => {
 
   it('says only what the client knows while outcomes are withheld', async () => {
     expect((await outcomesOf(PARTITION, true)).join()).not.toMatch(/lost|stale/);
+  });
+
+  it('calls an acknowledged write lost once a new cluster lacks it', async () => {
+    expect(await outcomesOf(FORCED, false)).toEqual(['OK: rev 2', 'acknowledged, but lost', 'OK: kept']);
+    expect(await outcomesOf(FORCED, true)).not.toContain('acknowledged, but lost');
+  });
+
+  it('calls the writes after a restored snapshot lost, until a later restore may have brought them back', async () => {
+    const save = (call: number): Action => ({ ...write(call, 1, ''), request: { type: 'snapshot' } }) as Action; // a put is a call
+    const saving: Script = [
+      [2, write(1, 1, 'kept')],
+      [2.1, save(2)],
+      [2.5, write(3, 1, 'gone')],
+      [2.6, save(4)],
+    ];
+    const { notifications } = advanceInline(createInlineRun(SCENARIO, { journal: journalOf(saving) }), 3 * SECOND);
+    function restore(seconds: number, call: number): Script {
+      const snapshot = notifications
+        .map((item) => (item.type === 'message' && item.call === call && 'blob' in item.response ? item.response.blob : ''))
+        .join('');
+      const wipes = [1, 2, 3].flatMap((member) => (['crash', 'wipe'] as const).map((type) => [seconds, { type, member }] as const));
+      return [...wipes, [seconds, { type: 'restore', size: 3, bumpRevision: 0, snapshot }]];
+    }
+    const script = [...saving, ...restore(3, 2), ...restore(6, 4)];
+    expect(
+      await outcomesOf(
+        runOf(
+          script.filter(([seconds]) => seconds < 5),
+          5,
+        ),
+        false,
+      ),
+    ).toEqual(['OK: rev 2', 'acknowledged, but lost']);
+    expect(await outcomesOf(runOf(script, 8), false)).toEqual(['OK: rev 2', 'OK: rev 3']);
   });
 
   it('does not show an acknowledged write as a success once it is lost', async () => {
