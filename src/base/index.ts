@@ -7,7 +7,7 @@ export * from './chunkedList.ts';
 export * from './clamp.ts';
 export * from './comparators.ts';
 export * from './deepEqual.ts';
-export { durationText, offsetText } from './durationText.ts';
+export { durationText, offsetText, roundedDurationText } from './durationText.ts';
 export * from './escapeRegExp.ts';
 export * from './estimateTextWidth.ts';
 export * from './fullWidthPunctuation.ts';

@@ -39,7 +39,8 @@ test.each(seedsOf(12))('the outages, roles and cuts of random run %i are those o
   for (const time of times.sort((a, b) => a - b)) {
     const frame = project(frames, time);
     const covers = ({ from, to }: { readonly from: number; readonly to: number }) => from <= time && time < to;
-    expect(outages.some(covers), `outage at ${time}`).toBe(leaderWithQuorum(frame) === undefined);
+    const leader = leaderWithQuorum(frame);
+    expect(outages.some(covers), `outage at ${time}`).toBe(leader === undefined || membershipStatusOf(leader) === 'removed');
     for (const member of frame.members) {
       const where = `${member.name} at ${time}`;
       const lane = lanes[member.ordinal - 1];

@@ -37,6 +37,7 @@ export const timeline = {
   outage: 'no leader with a majority',
   splitVote: (term: number) => `split vote in term ${term}`,
   startup: 'no leader yet',
+  soFar: (duration: string) => `${duration} so far`,
   times: (count: number, total: string) => `${count} times, ${total}`,
   outcomes: {
     ok: 'OK',

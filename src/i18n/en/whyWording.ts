@@ -18,11 +18,7 @@ export type SentenceTable<R extends Reason> = {
   readonly [Type in R['type']]: (reason: ReasonOf<Type>, wording: Wording) => Sentences;
 };
 
-/** "0.3 ms", "12 ms" or "1.25 s"; the same in every language. */
-export function duration(time: number): string {
-  if (time >= 999_500) return `${Number((time / 1_000_000).toFixed(2))}\u00a0s`;
-  return `${time >= 10_000 ? Math.round(time / 1000) : Number((time / 1000).toPrecision(2))}\u00a0ms`;
-}
+export { roundedDurationText as duration } from '../../base/index.ts';
 
 export function names(members: readonly number[], { name }: Wording): string {
   return list(members.map(name));

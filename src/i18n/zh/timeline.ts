@@ -37,6 +37,7 @@ export const timeline: typeof english = {
   outage: '没有连通多数派的 Leader',
   splitVote: (term) => `任期 ${term} 选票被瓜分`,
   startup: '尚无 Leader',
+  soFar: (duration) => `已持续 ${duration}`,
   times: (count, total) => `${count} 次，共 ${total}`,
   outcomes: {
     ok: 'OK',

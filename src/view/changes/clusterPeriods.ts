@@ -10,9 +10,10 @@ import { hasQuorum } from '../frame/quorum.ts';
 
 /** Returns `periods` itself if the frame continues the last one. */
 export function withPeriodOf(periods: readonly ClusterPeriod[], frame: Frame): readonly ClusterPeriod[] {
+  const leader = leaderWithQuorum(frame);
   const period: ClusterPeriod = {
     from: frame.time,
-    hasLeader: leaderWithQuorum(frame) !== undefined,
+    hasLeader: leader !== undefined && membershipStatusOf(leader) !== 'removed',
     conditions: frame.members.map((member) => conditionOf(frame, member) ?? 'none'),
     links: frame.members.map(({ ordinal }) => linkConditionOf(frame, ordinal)),
   };

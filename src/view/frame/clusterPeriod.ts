@@ -17,7 +17,7 @@ export type LinkCondition =
 /** The state of the cluster until the next period begins. Its lists are by ordinal - 1. */
 export interface ClusterPeriod {
   readonly from: number;
-  /** Whether `leaderWithQuorum` finds a leader. */
+  /** Whether `leaderWithQuorum` finds a leader that is still a member. A removed one accepts no write while it waits to exit. */
   readonly hasLeader: boolean;
   readonly conditions: readonly MemberCondition[];
   readonly links: readonly LinkCondition[];

@@ -14,6 +14,7 @@ import type { RunSummary } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { DIAGRAM_RUNS, typedRun } from '../diagramRuns.ts';
+import { openCluster } from '../headline/typedCluster.ts';
 
 const LANGUAGES = [ENGLISH, await loadMessages('zh')];
 /** Above an open console at 1366×657. */
@@ -81,7 +82,7 @@ test.each(Object.entries(SUMMARIES))('no label overlaps another or leaves the ch
 
 test.each<[keyof typeof DIAGRAM_RUNS, readonly string[]]>([
   ['get', ['put color blue: OK', 'get color: OK', 'leader, term 1']],
-  ['crash', ['down, 3 s', '1.5 s', 'no leader with a majority', 'leader, term 2']],
+  ['crash', ['down, 3 s so far', '1.5 s', 'no leader with a majority', 'leader, term 2']],
   ['splitVote', ['candidate, term 2', 'no leader with a majority: split vote in term 2', 'leader, term 3']],
   ['lostWrite', ['put x 1: OK', 'put x 2 via n3: timed out, lost', 'put x 3: OK', 'cut off, 6.5 s']],
   ['preVoteOn', ['cut off, 6 s', 'pre-candidate, term 1', 'follower, term 1']],
@@ -128,9 +129,19 @@ test.each([
   expect(lanes.map(({ links }) => links[0]?.condition.type ?? 'whole')).toEqual(expected);
 });
 
+test('an outage begins when the leader is removed, and not when it exits', async () => {
+  const { run, type, idOf } = openCluster(3);
+  await type('member list');
+  await type(`member remove ${idOf('n3')}`, 0.5);
+  const { outages, lanes } = summaryOf(run);
+  expect(run.frame().members[2]).toMatchObject({ role: 'leader', health: 'up' });
+  expect(outages.at(-1)).toMatchObject({ from: lanes[2]?.states.at(-1)?.from, to: run.live() });
+  expect(textsOf(run)).toContainEqual(expect.stringMatching(/^\d+ ms so far$/));
+});
+
 test('one cut link among three members is named', async () => {
   const run = await typedRun([['fault cut 1-2', 3]], {}, 3);
-  expect(textsOf(run)).toEqual(expect.arrayContaining(['link to n2 cut, 3 s', 'link to n1 cut, 3 s']));
+  expect(textsOf(run)).toEqual(expect.arrayContaining(['link to n2 cut, 3 s so far', 'link to n1 cut, 3 s so far']));
 });
 
 test('a dense chart counts every request, and says what it has merged', () => {

@@ -8,8 +8,7 @@ import { formatClock } from '../../../core/format/formatTime.ts';
 import { usePainter, useRun } from '../../../core/hooks.ts';
 import type { Span } from '../geometry.ts';
 import { disclosedFrame, disclosedSummary } from './disclosedSummary.ts';
-import { roundedDuration } from './figure.ts';
-import { linkForms, requestForms, stateForms } from './wording.ts';
+import { durationOf, linkForms, requestForms, stateForms } from './wording.ts';
 
 const MAX_ENTRIES = 20;
 /** During playback the lists are renewed no more often than this. */
@@ -44,7 +43,7 @@ export const ChartA11y = memo(function ChartA11y() {
   );
 });
 
-function rowsOf({ timeline: texts }: Messages, { requests, outages, lanes }: RunSummary) {
+function rowsOf({ timeline: texts }: Messages, { requests, outages, lanes, end }: RunSummary) {
   function rowOf<Item extends Span>(name: string, items: readonly Item[], describe: (item: Item) => string | undefined) {
     const entries = items
       .slice(-MAX_ENTRIES)
@@ -53,15 +52,15 @@ function rowsOf({ timeline: texts }: Messages, { requests, outages, lanes }: Run
   }
   return [
     rowOf(texts.requests, requests, (request) => requestForms(texts, request)[0]),
-    rowOf(texts.cluster, outages, ({ from, to, splitTerm }) => {
-      const outage = texts.detailed(texts.outage, roundedDuration(to - from));
+    rowOf(texts.cluster, outages, ({ splitTerm, ...span }) => {
+      const outage = texts.detailed(texts.outage, durationOf(texts, [span], end));
       return splitTerm === undefined ? outage : texts.named(outage, texts.splitVote(splitTerm));
     }),
     ...lanes.map(({ name, states, links }) =>
       rowOf(
         name,
         [...states, ...links].sort((a, b) => a.from - b.from),
-        (span) => ('state' in span ? stateForms(texts, span) : linkForms(texts, span))[0],
+        (span) => ('state' in span ? stateForms(texts, span, end) : linkForms(texts, span, end))[0],
       ),
     ),
   ].filter(({ entries }) => entries.length > 0);

@@ -17,10 +17,10 @@ import {
   MIN_BAR_WIDTH,
   middleOf,
   PADDING,
-  roundedDuration,
   widthOf,
   within,
 } from './figure.ts';
+import { durationOf } from './wording.ts';
 
 /** One outage, or several that are too close to tell apart. */
 interface Bar extends Extent {
@@ -73,10 +73,6 @@ function isStartup({ outages }: Bar): boolean {
   return outages.every((outage) => outage.isStartup);
 }
 
-export function totalDuration(outages: readonly Outage[]): number {
-  return outages.reduce((sum, { from, to }) => sum + to - from, 0);
-}
-
 function barsOf({ plot }: ChartFigure, outages: readonly Outage[]): readonly Bar[] {
   const bars: Bar[] = [];
   for (const outage of outages.filter((each) => isInSpan(plot, each))) {
@@ -100,7 +96,7 @@ function labelOutages(
   const labelled: Bar[] = [];
   let isExplained = false;
   for (const bar of bars.toSorted((a, b) => widthOf(b) - widthOf(a))) {
-    const total = roundedDuration(totalDuration(bar.outages));
+    const total = durationOf(texts, bar.outages, figure.end);
     const duration = bar.outages.length === 1 ? total : texts.times(bar.outages.length, total);
     const inside = within(inset(bar, PADDING - 1), warnings);
     const label: ChartLabel | undefined =

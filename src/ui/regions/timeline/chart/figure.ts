@@ -1,5 +1,5 @@
 /** The marks and labels that make up the timeline chart, and the helpers with which each row adds its own. Positions are in px. */
-import { clamp, durationText } from '../../../../base/index.ts';
+import { clamp } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type Plot, type Span, xOf } from '../geometry.ts';
 import type { Extent } from '../markerLayout.ts';
@@ -55,6 +55,8 @@ export type Measure = (text: string, isBold: boolean) => number;
 /** The chart while its rows are laid out. */
 export interface ChartFigure {
   readonly plot: Plot;
+  /** The end of the summary, µs. */
+  readonly end: number;
   readonly messages: Messages;
   readonly measure: Measure;
   /** The height of a label. */
@@ -150,12 +152,4 @@ export function addLabel(
     return label;
   }
   return undefined;
-}
-
-/** Rounds a duration to what a reader needs: `40 ms`, `1.4 s`, `52 s`. @param duration µs */
-export function roundedDuration(duration: number): string {
-  if (duration < 1_000) return durationText(duration);
-  if (duration < 1_000_000) return durationText(Math.round(duration / 1_000) * 1_000);
-  const unit = duration < 20_000_000 ? 100_000 : 1_000_000;
-  return durationText(Math.round(duration / unit) * unit);
 }

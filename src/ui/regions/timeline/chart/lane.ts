@@ -130,7 +130,7 @@ function labelBar({ figure, bands, bars, labels, upperLabels, isCrowded }: Lane,
     figure.unlabelled.add(bar.kind);
     return;
   }
-  const forms = stateForms(messages.timeline, bar.span, bar.firstTerm);
+  const forms = stateForms(messages.timeline, bar.span, figure.end, bar.firstTerm);
   const full = forms.slice(0, 1);
   const middle = middleOf(bands.bar);
   const inside = styleOf(bar);
@@ -175,7 +175,7 @@ function labelFollower({ figure, bands, labels }: Lane, piece: Piece): void {
   const room = inset(piece, 2 * PADDING);
   // Further on, it would read as a part of the label before it.
   const atStart = (width: number) => (within(room, labels)(width) === room.left ? room.left : undefined);
-  const label = addLabel(figure, stateForms(figure.messages.timeline, piece.span), atStart, middleOf(bands.bar), style);
+  const label = addLabel(figure, stateForms(figure.messages.timeline, piece.span, figure.end), atStart, middleOf(bands.bar), style);
   if (label !== undefined) labels.push(label);
 }
 
@@ -201,10 +201,10 @@ function piecesOf({ plot }: ChartFigure, states: readonly StateSpan[]): readonly
 }
 
 /** Draws a candidate's campaigns in a row as one bar, unless each has room for its own label. */
-function joinCampaigns({ measure, messages }: ChartFigure, pieces: readonly Piece[]): readonly Piece[] {
+function joinCampaigns({ measure, messages, end }: ChartFigure, pieces: readonly Piece[]): readonly Piece[] {
   const hasRoom = (piece: Piece) =>
     piece.firstTerm === piece.span.term &&
-    widthOf(piece) >= measure(stateForms(messages.timeline, piece.span)[0] ?? '', false) + 2 * (PADDING + 2);
+    widthOf(piece) >= measure(stateForms(messages.timeline, piece.span, end)[0] ?? '', false) + 2 * (PADDING + 2);
   const joined: Piece[] = [];
   for (const piece of pieces) {
     const last = joined.at(-1);
@@ -270,7 +270,7 @@ function layoutZones({ figure, bands, bars, upperLabels, isCrowded }: Lane, link
     const obstacles = upperLine === undefined ? [...bars, ...upperLabels] : upperLabels;
     const room = inset(zone, PADDING - 1);
     const outside: Position = isCrowded ? () => undefined : beside(plot, zone, [...obstacles, ...zones]);
-    const forms = linkForms(messages.timeline, zone.span);
+    const forms = linkForms(messages.timeline, zone.span, figure.end);
     const label =
       addLabel(figure, forms.slice(0, 1), within(room, obstacles), middle, style) ??
       addLabel(figure, forms.slice(0, 1), outside, middle, style) ??

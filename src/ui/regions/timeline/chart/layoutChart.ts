@@ -7,7 +7,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import type { RunSummary } from '../../../../view/index.ts';
 import { type Plot, type Span, ticksOf, tickText, xOf } from '../geometry.ts';
 import type { Marker } from '../markers.ts';
-import { layoutClusterRow, totalDuration } from './clusterRow.ts';
+import { layoutClusterRow } from './clusterRow.ts';
 import {
   addLabel,
   type Band,
@@ -21,10 +21,10 @@ import {
   type Measure,
   middleOf,
   PADDING,
-  roundedDuration,
 } from './figure.ts';
 import { laneBandsOf, layoutLane } from './lane.ts';
 import { layoutRequests } from './requestRow.ts';
+import { durationOf } from './wording.ts';
 
 export interface ChartRequest {
   readonly summary: RunSummary;
@@ -60,7 +60,16 @@ export function layoutChart({ summary, markers, span, width, height, fontSize, m
   const namesWidth = Math.max(measure(texts.requests, false), measure(texts.cluster, false)) + 2 * PADDING;
   const plot = { ...span, left: Math.ceil(namesWidth), right: width - PADDING };
   const lineHeight = fontSize + 2;
-  const figure: ChartFigure = { plot, messages, measure, lineHeight, marks: [], labels: [], unlabelled: new Set() };
+  const figure: ChartFigure = {
+    plot,
+    end: summary.end,
+    messages,
+    measure,
+    lineHeight,
+    marks: [],
+    labels: [],
+    unlabelled: new Set(),
+  };
   const { requestLines, requests, cluster, lanes, axis, key } = rowsOf(height, fontSize, summary.lanes.length);
   const addName = (name: string, band: Band, isMember: boolean) =>
     addLabel(figure, [name], () => 0, middleOf(band), { tone: isMember ? 'plain' : 'quiet', isBold: isMember });
@@ -124,7 +133,7 @@ function layoutKey(figure: ChartFigure, { outages }: RunSummary, row: Band): voi
   const { plot, messages, lineHeight } = figure;
   const texts = messages.timeline;
   const visible = outages.filter((outage) => !outage.isStartup && isInSpan(plot, outage));
-  const total = roundedDuration(totalDuration(visible));
+  const total = durationOf(texts, visible, figure.end);
   const names: Readonly<Record<KeyedKind, string>> = {
     outage: texts.named(texts.outage, visible.length > 1 ? texts.times(visible.length, total) : total),
     merged: texts.merged,

@@ -1,27 +1,38 @@
 /** Words the parts of a run's summary, for the chart and for screen readers. Of several forms, the longest comes first. */
-import { truncate } from '../../../../base/index.ts';
+import { roundedDurationText, truncate } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import type { LinkSpan, RequestSummary, StateSpan } from '../../../../view/index.ts';
-import { roundedDuration } from './figure.ts';
+import type { Span } from '../geometry.ts';
 
 type Texts = Messages['timeline'];
 
 const MAX_COMMAND_LENGTH = 28;
+/** From this duration on, tenths of a second are left out, µs. */
+const LONG_DURATION = 20_000_000;
+
+/** The total length of some spans. A span that reaches the `end` of the summary has not ended yet. */
+export function durationOf(texts: Texts, spans: readonly Span[], end: number): string {
+  const total = spans.reduce((sum, { from, to }) => sum + to - from, 0);
+  const text = roundedDurationText(total, total < LONG_DURATION ? 1 : 0);
+  return spans.some(({ to }) => to >= end) ? texts.soFar(text) : text;
+}
 
 /** @param firstTerm differs from the span's own where the span stands for several campaigns in a row */
-export function stateForms(texts: Texts, { state, term, from, to }: StateSpan, firstTerm = term): readonly string[] {
+export function stateForms(texts: Texts, span: StateSpan, end: number, firstTerm = span.term): readonly string[] {
+  const { state, term } = span;
   const name = texts.states[state];
   if (state === 'removed') return [name];
   if (state === 'stopped' || state === 'paused' || state === 'blocked')
-    return [texts.detailed(name, roundedDuration(to - from)), name];
+    return [texts.detailed(name, durationOf(texts, [span], end)), name];
   const terms = texts.terms(firstTerm, term);
   if (state === 'follower') return [texts.detailed(name, terms), terms];
   return [texts.detailed(name, terms), texts.detailed(name, texts.shortTerms(firstTerm, term)), name];
 }
 
-export function linkForms(texts: Texts, { condition, from, to }: LinkSpan): readonly string[] {
+export function linkForms(texts: Texts, span: LinkSpan, end: number): readonly string[] {
+  const { condition } = span;
   const name = 'peer' in condition ? texts.links[condition.type](`n${condition.peer}`) : texts.links[condition.type];
-  const forms = [texts.detailed(name, roundedDuration(to - from)), name];
+  const forms = [texts.detailed(name, durationOf(texts, [span], end)), name];
   return condition.type === 'cutOff' ? forms : [...forms, texts.links.short];
 }
 
