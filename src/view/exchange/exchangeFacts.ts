@@ -168,8 +168,10 @@ function deletedWritesIn(source: ExchangeSource, events: readonly SequenceEvent[
 function resultsIn({ frame }: ExchangeSource, events: readonly SequenceEvent[]): ExchangeFacts['results'] {
   const results = new Map<number, CommandResult>();
   for (const event of events) {
-    const ended = event.type === 'response' && event.outcome === 'ok' ? frame.callIndex.byCall.get(event.call) : undefined;
-    if (ended !== undefined) results.set(event.id, ended.result);
+    if (event.type !== 'response') continue;
+    const result = frame.callIndex.byCall.get(event.call)?.result;
+    // After some errors the client tries again, so the call's result may be that of a later response.
+    if (result?.at === event.arrivesAt) results.set(event.id, result);
   }
   return results;
 }

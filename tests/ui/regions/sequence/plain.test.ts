@@ -13,7 +13,7 @@ import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList
 import { rangeOf } from '../../../../src/ui/regions/sequence/viewport.ts';
 import { exchangeAt, sequenceOf } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
-import { DIAGRAM_RUNS } from '../diagramRuns.ts';
+import { DIAGRAM_RUNS, typedRun } from '../diagramRuns.ts';
 
 const LAPTOP = { width: 682, height: 280, fontSize: 12 };
 const SIZES = [
@@ -98,6 +98,18 @@ describe('the plain sequence diagram', () => {
     const words = wordsOf(inputOf(await DIAGRAM_RUNS.logRepair()));
     expect(words).toContain('deletes “put a 1” and 1 more');
     expect(words.filter((word) => word.startsWith('client'))).toEqual([]);
+  });
+
+  it.each([
+    ['get x --rev 99', 'error: no rev 99 yet'],
+    ['put x 1 --ignore-lease', 'error: key not found'],
+  ])('names the error of `%s`', async (line, label) => {
+    expect(wordsOf(inputOf(await typedRun([[line, 0.5]])))).toContain(label);
+  });
+
+  it('keeps the terms of a split vote where a large font leaves little room', async () => {
+    const words = wordsOf(inputOf(await DIAGRAM_RUNS.splitVote(), { width: 390, height: 330, fontSize: 16 }));
+    expect(words.filter((word) => word.startsWith('candidate'))).toEqual(['candidate, T2', 'candidate, T2']);
   });
 
   it('exports the labels that the screen has', async () => {

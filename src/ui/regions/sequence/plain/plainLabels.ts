@@ -1,7 +1,7 @@
 /** The translated labels of the plain diagram. Each list goes from the longest text to the shortest. */
 import { replaceControlChars, truncate } from '../../../../base/index.ts';
-import type { Messages } from '../../../../i18n/index.ts';
-import type { ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
+import { formatResult, type Messages } from '../../../../i18n/index.ts';
+import type { CommandResult, ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
 
 import type { PlainLabels } from '../layout/primitives.ts';
 
@@ -11,6 +11,7 @@ type EventLabels = (event: SequenceEvent) => readonly string[];
 export function plainLabels(messages: Messages, nameOf: (member: number) => string, detailed: EventLabels): PlainLabels {
   const { plain: texts, roles } = messages.sequence;
   const shortPhases: Partial<Record<ExchangePhase['phase'], string>> = texts.shortPhases;
+  const withShortTerm = (role: string, term: number) => messages.timeline.detailed(role, messages.timeline.shortTerms(term, term));
   return {
     phase(phase) {
       const name = phase === 'splitVote' ? texts.splitVote : messages.phases.names[phase];
@@ -19,7 +20,9 @@ export function plainLabels(messages: Messages, nameOf: (member: number) => stri
     repair: ({ type, members }) => [texts.repairs[type](members.map(nameOf)), texts.shortRepairs[type]],
     role({ role, term }) {
       if (role === 'stopped') return [texts.down];
-      return role === 'preCandidate' ? [roles[role]] : [texts.withTerm(roles[role], term), roles[role]];
+      return role === 'preCandidate'
+        ? [roles[role]]
+        : [texts.withTerm(roles[role], term), withShortTerm(roles[role], term), roles[role]];
     },
     event: (event, exchange) =>
       (event.type === 'message' ? messageLabels(messages, event, exchange) : otherLabels(messages, event, exchange, nameOf)) ??
@@ -77,6 +80,7 @@ function otherLabels(
     case 'response': {
       if (event.outcome === 'stream' && event.text.startsWith('watch') && !path.has(event.id)) return [texts.watchEvent];
       const result = results.get(event.id);
+      if (result !== undefined && event.outcome === 'error') return errorLabels(messages, result);
       if (result?.type !== 'get') return undefined;
       const { pair } = result;
       return pair === undefined ? [texts.keys(result.count)] : [`${pair.key} = ${pair.value}`, truncate(pair.value, 8)];
@@ -104,4 +108,11 @@ function otherLabels(
     default:
       return undefined;
   }
+}
+
+/** An error is named as etcd names it, unless its result has a shorter form, such as "compacted". */
+function errorLabels(messages: Messages, result: CommandResult): readonly string[] {
+  const { error } = messages.events.label.response;
+  const name = (result.type === 'failed' && result.error) || formatResult(messages, result).short;
+  return [messages.sequence.plain.because(error, truncate(name, 40)), error];
 }
