@@ -24,7 +24,7 @@ test('a changed setting is compared with the current run, and starts a new clust
   });
   await dialog.getByRole('button', { name: 'Compare with current' }).click();
   const comparison = page.getByRole('dialog', { name: 'Side by side' });
-  await expect(comparison).toContainText(/first differ after “put name etcd”.*other settings, the request takes 93\sms/);
+  await expect(comparison).toContainText(/first differ after “put name etcd”.*With “[^”]* 50 ms”, the request takes 93\sms/);
   await expect(comparison.locator('header > time')).toHaveText('00:03.000');
   await comparison.getByRole('button', { name: 'Close' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Compare with current' })).toBeFocused();

@@ -23,7 +23,8 @@ export const compare = {
   calls: 'requests',
 
   differsAfter: (action: string) => `The outcomes first differ after “${action}”.`,
-  side: (isCurrent: boolean, outcome: string) => `With the ${isCurrent ? 'current' : 'other'} settings, ${outcome}.`,
+  /** @param settings the title of that side */
+  side: (settings: string, outcome: string) => `With “${settings}”, ${outcome}.`,
   outcome: {
     result: ({ result }: ActionOutcome) => `the request ${RESULTS[result]}`,
     terms: ({ terms }: ActionOutcome) => (terms === 0 ? 'no new term begins' : `the highest term rises by ${terms}`),

@@ -20,7 +20,7 @@ export const compare: typeof english = {
   calls: '请求',
 
   differsAfter: (action) => `“${action}”之后，两边的结果首次不同。`,
-  side: (isCurrent, outcome) => `${isCurrent ? '当前设置' : '新设置'}：${outcome}。`,
+  side: (settings, outcome) => `${settings}：${outcome}。`,
   outcome: {
     result: ({ result }) => `请求${RESULTS[result]}`,
     terms: ({ terms }) => (terms === 0 ? '没有产生新任期' : `最高任期增加 ${terms}`),

@@ -29,6 +29,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const [phonePart, setPhonePart] = useState<PanePart>('timeline');
   const close = () => overlay.getState().close('compare');
   const dialog = useModal();
+  const titles = pair.map(({ name }) => name(allMessages));
   const isOpen = typeof comparison === 'object';
   return (
     <dialog
@@ -44,7 +45,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
         {isOpen ? <PlaybackControls comparison={comparison} /> : <LoadingProgress progress={comparison} />}
         <CloseButton label={messages.close} onClick={close} />
       </header>
-      {isOpen && sameActions !== undefined && <OutcomeSummary comparison={comparison} adjustments={sameActions} />}
+      {isOpen && sameActions !== undefined && <OutcomeSummary comparison={comparison} adjustments={sameActions} titles={titles} />}
       {isOpen && violation !== undefined && <RestoredSummary comparison={comparison} violation={violation} />}
       <div className={styles.halves} data-scrolls={(isPhone && phonePart === 'stage') || undefined}>
         {isOpen &&
@@ -52,7 +53,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
           comparison.playback.runs.map((run, i) => (
             <ComparePane
               key={i === 0 ? 'left' : 'right'}
-              name={pair[i]?.name(allMessages) ?? ''}
+              name={titles[i] ?? ''}
               run={run}
               playback={comparison.playback}
               axis={axis}

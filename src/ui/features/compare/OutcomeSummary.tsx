@@ -10,9 +10,11 @@ import type { Comparison } from './useComparison.ts';
 interface OutcomeSummaryProps {
   readonly comparison: Comparison;
   readonly adjustments: SameActions;
+  /** The titles of the two sides, which name their settings. */
+  readonly titles: readonly string[];
 }
 
-export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments }: OutcomeSummaryProps) {
+export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments, titles }: OutcomeSummaryProps) {
   const allMessages = useMessages();
   const messages = allMessages.compare;
   if (outcomes === undefined) return undefined;
@@ -33,7 +35,9 @@ export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments
       ) : (
         <p>
           <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).label[0] ?? '')}</b>{' '}
-          {difference.outcomes.map((outcome, i) => messages.side(i === 0, messages.outcome[difference.field](outcome))).join(' ')}
+          {difference.outcomes
+            .map((outcome, i) => messages.side(titles[i] ?? '', messages.outcome[difference.field](outcome)))
+            .join(' ')}
         </p>
       )}
       {notes.length > 0 && <p className={styles.notes}>{notes.join(' ')}</p>}
