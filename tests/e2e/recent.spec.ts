@@ -303,6 +303,12 @@ test('a run saved after a deletion gets a new id, and the list warns of eviction
   await page.addInitScript(removeSecureApis);
   await openUnseeded(page);
   await enterCommand(page, 'replaced');
+  await test.step('an empty list has no warning', async () => {
+    await openMyRuns(page);
+    await expect(page.getByText('Saved runs stay in this browser')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Export all as files' })).toBeHidden();
+    await page.keyboard.press('Escape');
+  });
   await replacing(page, () => chooseClusterSize(page, 1));
   await enterCommand(page, 'current');
   await closeToast(page);

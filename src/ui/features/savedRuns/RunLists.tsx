@@ -15,14 +15,15 @@ export function RunLists({ library }: { readonly library: SavedRuns }) {
   const { summaries } = library;
   const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
   const saved = typeof summaries === 'object' ? summaries : [];
-  const hasRuns = library.isCurrentEdited || saved.length - library.deleted.size + library.recent.length > 0;
+  const listsRuns = saved.length - library.deleted.size + library.recent.length > 0;
+  const offersExport = hasUnsavedWork ? listsRuns || library.isCurrentEdited : listsRuns && library.mayEvict;
   return (
     <>
       {library.error !== undefined && <ErrorMessage failure={library.error} />}
       <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
         {library.partialExport !== undefined && messages.activeBranchOnly(library.partialExport || messages.unnamed)}
       </p>
-      {hasRuns && (hasUnsavedWork || library.mayEvict) && (
+      {offersExport && (
         <p className={styles.eviction}>
           <span className={hasUnsavedWork ? styles.error : undefined}>
             {hasUnsavedWork ? messages.autosaveFailed : messages.mayEvict}
