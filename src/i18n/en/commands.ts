@@ -23,7 +23,6 @@ export const commands = {
   practice: 'Practice…',
   practiceNote: 'Exercises in which you are the member',
   grade: 'Grade submissions…',
-  scenes: 'Scenes',
   setGoal: 'Make a challenge…',
   editGoal: 'Edit the challenge…',
   goalNote: 'Set a goal for this cluster, and share it',

@@ -24,7 +24,6 @@ export const commands: typeof english = {
   practice: '练习…',
   practiceNote: '扮演一个节点，按 Raft 规则做题',
   grade: '批改作业…',
-  scenes: '场景',
   setGoal: '出一道挑战…',
   editGoal: '修改挑战…',
   goalNote: '给当前集群设定目标，再分享出去',

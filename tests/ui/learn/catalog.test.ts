@@ -44,6 +44,13 @@ test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, an
   expect(idsOf(LESSONS).filter((id) => !ids.includes(id) && lessonNumber(id, path) !== 0)).toEqual([]);
 });
 
+test('a newcomer sees only the numbers of the path that Learn opens with', () => {
+  const context = { app: createInlineApp(false), messages: ENGLISH, language: 'en', progress: {} } as const;
+  const hasNumbers = (path?: 'beginners') =>
+    lessonsPage(context, path).sections?.some(({ rows }) => rows.some(({ title }) => /^\d/.test(title)));
+  expect([hasNumbers('beginners'), hasNumbers()]).toEqual([true, false]);
+});
+
 test('a path continues from the lesson that the user was in last', () => {
   const lessons = lessonsOf('operators');
   const started = { step: 2, isDone: false, isMet: false };

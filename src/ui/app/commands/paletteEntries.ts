@@ -128,7 +128,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   },
   ...SCENES.map((scene) => ({
     id: scene.id,
-    section: messages.commands.scenes,
+    section: `${messages.catalog.practice.name} › ${messages.catalog.scenes.title}`,
     text: scene.title[language],
     note: plainText(language, scene.text),
     run: () => open(app, 'scene', scene.id),

@@ -6,7 +6,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
 import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { pathChoice, titleInCourse } from '../lessons/storedPath.ts';
+import { pathChoice, pathInLearn } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { nextLesson } from './nextLesson.ts';
 
@@ -46,6 +46,8 @@ export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage
   const texts = messages.catalog;
   const questions: Readonly<Record<string, string>> = texts.questions;
   const lessons = lessonsOf(path);
+  // While Learn opens with a path, a lesson has only its number on that path.
+  const isNumbered = path !== undefined || pathInLearn() === undefined;
   const next = nextLesson(lessons, progress);
   const doneCount = lessons.filter(({ id }) => progress[id]?.isDone).length;
   const totalMinutes = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
@@ -61,7 +63,7 @@ export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage
     const isStarted = isInProgress(progress[id]);
     return {
       id,
-      title: path ? numberedTitle(lesson, language, path) : titleInCourse(lesson, language),
+      title: isNumbered ? numberedTitle(lesson, language, path) : lesson.title[language],
       description: questions[id],
       details: [
         isDone && texts.isDone,

@@ -50,6 +50,7 @@ describe('the command table', { tags: 'long' }, () => {
     expect(entries.map(({ key }) => key)).toEqual(
       expect.arrayContaining([...LESSONS.map(({ id }) => `lessons/${id}`), ...SCENES.map(({ id }) => `learn/${id}`)]),
     );
+    expect(entries.find(({ key }) => key === 'learn/figure8')?.command.section).toBe('Practice › Scenes');
     expect(entries.filter(({ titles }) => titles.length !== 2 || titles.includes(''))).toEqual([]);
   });
 
