@@ -104,8 +104,8 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
     case ROW_KIND.send:
     case ROW_KIND.copy: {
       const { kind, from, to, term, count, carriesRead, arrivesAt } = flightOf(row);
-      const loss = lossOf(index, id);
-      const sent = {
+      // A search for causes builds hundreds of these, and an object that was copied with a spread is slow to extend.
+      const sent: Extract<SequenceEventBody, { readonly type: 'message' }> = {
         type: 'message',
         message: kind,
         flight: ref,
@@ -115,11 +115,12 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
         index: row.index,
         count,
         carriesRead,
-        loss,
-      } as const;
+        loss: lossOf(index, id),
+        arrivesAt,
+      };
       const code = index.columns.effect[id] ?? 0;
       const effect = code === 0 ? undefined : messageFaultEffect(code);
-      if (effect === undefined || effect === 'absent' || isLossEffect(effect)) return { ...sent, arrivesAt };
+      if (effect === undefined || effect === 'absent' || isLossEffect(effect)) return sent;
       return { ...sent, effect, arrivesAt: Math.max(arrivesAt, index.columns.end[id] ?? 0) };
     }
     case ROW_KIND.call:
