@@ -84,22 +84,26 @@ steps:
       - text: {en: "It is committed despite the error", zh: "虽然报了错，仍然会被提交"}
         isRight: true
         why:
-          en: "The new leader has copied `pet=dog` to a third log, and committed it."
-          zh: "新 Leader 把 `pet=dog` 复制到第三份日志后，就提交了它。"
+          en: "n2 has committed its own blank entry 4, and `pet=dog` with it. Copies alone do not commit an earlier leader’s entry."
+          zh: "n2 提交了自己的空白条目 4，`pet=dog` 随之提交。前任 Leader 的条目不能仅凭副本数提交。"
       - text: {en: "It waits until both are back", zh: "要等两个节点都恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
       - text: {en: "It is discarded as a failed write", zh: "作为失败的写入被丢弃"}
-        why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
+        why:
+          en: "A timeout removes no entry. Nor can n3 win and erase it: n1 and n2 refuse a log that is behind theirs."
+          zh: "超时不会删除条目。n3 也无法当选后再抹掉它：n1、n2 不会投票给日志比自己旧的节点。"
   - do: start n3
   - until: leader() > 0
   - do: wait 5ms
-  - expect: leader() == n2 && termAt(leader(), 3) == 1 && last(n3) == 2 && commit(leader()) == 2
+  - expect: leader() == n2 && terms(n2) == 1112 && terms(n1) == 111 && terms(n3) == 11 && commit(n2) == 2
   - say:
-      en: "Three members run again, and elect n2. Its log still has `pet=dog`, before its new blank entry."
-      zh: "又有 3 个节点在运行，它们选出了 n2。它的日志里还留着 `pet=dog`，后面是新加的空白条目。"
+      en: "n3 is back, but lacks `pet=dog`, so the others would not vote for it. n2 wins, and adds a blank entry."
+      zh: "n3 已重启，但缺少 `pet=dog`，其他节点不会投票给它。n2 当选，并追加了一个空白条目。"
     of: log
+  - until: commit(n2) > 2
+  - expect: commit(n2) == 4
   - until: all(n => kv(n, pet) == dog)
-  - expect: count(n => commit(n) >= 3) == 3 && role(n4) == stopped
+  - expect: count(n => commit(n) == 4) == 3 && role(n4) == stopped
   - reveal:
     of: log
   - expect: failed(dog) && kv(n3, pet) == dog
@@ -113,8 +117,8 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
   - do: ["split 1,2,3|4,5,6", wait 50ms]
   - ask:
-      en: "Six members are all running, but a network fault splits them in two. We send a put to each side. Where does it succeed?"
-      zh: "换成 6 个节点：都在运行，但被网络故障隔成了两边。向两边各发一个 put，哪边能成功？"
+      en: "Six members are running, but a network fault splits them three and three. We send a put to each side. Where does it succeed?"
+      zh: "换成 6 个节点：都在运行，但被网络故障隔成两边，每边 3 个。向两边各发一个 put，哪边能成功？"
     id: evenSplit
     of: stage
     draw: [links, roles]

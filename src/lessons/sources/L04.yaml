@@ -65,9 +65,10 @@ steps:
       zh: "*多数派*投票给了 n1，它成为任期 2 的 Leader。"
     of: stage
   - say:
-      en: "The leader’s *server log* (etcd’s stderr) records these steps. The marked line counts two votes (MsgVoteResp)."
-      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行表示它已有 2 票（MsgVoteResp）。"
+      en: "The leader’s *server log* (etcd’s stderr) has each step. The marked line counts two votes (MsgVoteResp): n1’s own and n2’s."
+      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行有 2 票（MsgVoteResp）：n1 自己的和 n2 的。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
+    draw: [-votes]
 
   - scene: {members: 1, electionTimeouts: {1: [10]}}
   - expect: role(n1) == follower && term(n1) == 1 && last(n1) == 1 && commit(n1) == 1
@@ -76,6 +77,7 @@ steps:
       zh: "从头再来，这次启动一个单节点集群。n1 一开始是任期 1 的 Follower。"
     id: started
     of: stage
+    draw: [+votes]
   - ask:
       en: "n1 has nobody else to ask. In which term will it become the leader?"
       zh: "集群里没有别的节点可问。n1 会在哪个任期成为 Leader？"

@@ -83,8 +83,8 @@ steps:
     of: stage
     draw: [-elapsed, -votes, +values]
   - say:
-      en: "n3 has `pet=cat` too, so it would only have voted for a candidate with that write."
-      zh: "这不是巧合：n3 也存着 `pet=cat`，它只会投票给同样有这条写入的节点。"
+      en: "That is no accident: `pet=cat` was *committed*, so a majority, including n3, would refuse any candidate that lacks it."
+      zh: "这不是巧合：`pet=cat` *已经提交*，所以包括 n3 在内的多数派都不会投票给缺少它的节点。"
     of: stage
   - ask:
       en: "n1 crashed as the leader, and we will restart it. Which role and term will it have before any message reaches it?"

@@ -18,10 +18,10 @@ steps:
       zh: "格子里的数字是条目的任期。n1、n2 先后是任期 1、2 的 Leader，从条目 3 起都没能复制出去。"
     of: log
     draw: [links, roles, terms, log, commit, messageLabels]
-  - expect: leader() == 0 && termAt(n2, 3) == 2
+  - expect: leader() == 0 && terms(n2) == 112 && terms(n3) == 11
   - say:
-      en: "Nobody leads now. Voters refuse a log that is less *up-to-date* than theirs, such as one last written by an earlier leader."
-      zh: "现在没有 Leader。若对方的日志*比自己的旧*（如末尾条目出自更早的 Leader），节点就拒绝投票。"
+      en: "Nobody leads now. Voters refuse a less *up-to-date* log: n2 would refuse n3, whose last entry is from an earlier leader."
+      zh: "现在没有 Leader。节点不投票给日志*比自己旧*的一方：n2 会拒绝 n3，因为后者的末尾条目出自更早的 Leader。"
     of: log
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
@@ -135,7 +135,8 @@ steps:
 
   - scene:
       members: 5
-      uneven: {}
+      # With this latency, n1's refusal is still on its way when n3 has won.
+      uneven: {1-3: 0.015}
       electionTimeouts: {1: [19], 2: [19], 3: [12], 4: [19], 5: [19]}
       logs:
         1: {terms: [1, 2, 2], term: 2, vote: 1, commit: 2}
@@ -168,9 +169,9 @@ steps:
           zh: "只有 n1 拒绝：n3 追加空条目之前，两者的末尾任期都是 2，而 n1 的日志更长。其余 4 票已构成多数派。"
   - until: leader() > 0
   - do: wait 3ms
-  - expect: leader() == n3 && count(n => vote(n) == n3) == 4 && vote(n1) == 0
+  - expect: leader() == n3 && count(n => vote(n) == n3) == 4 && vote(n1) == 0 && inFlight(MsgVoteResp) == 1
   - reveal:
-    of: log
+    of: stage
     draw: [+votes]
   - until: all(n => commit(n) == 3)
   - expect: all(n => terms(n) == 123)

@@ -30,8 +30,8 @@ steps:
       zh: "所以 Alice 仍能读到 revision 4 时的值 `small`。不过，每个旧版本都要占用空间。"
     show: store
   - ask:
-      en: "*Compaction* frees space by discarding history. We will compact at revision 5. What can a client still do then?"
-      zh: "*压缩*通过丢弃历史来腾出空间。我们要在 revision 5 压缩，之后客户端还能做什么？"
+      en: "*Compaction* discards history (only `defrag` shrinks the data file). We will compact at revision 5. What can a client still do?"
+      zh: "*压缩*会丢弃历史，但数据文件要等 `defrag` 后才变小。我们要在 revision 5 压缩，之后客户端还能做什么？"
     id: afterCompaction
     show: store
     answers:

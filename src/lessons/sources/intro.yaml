@@ -319,6 +319,6 @@ steps:
   - do: [bird = you@n3$ put pet bird, wait 200ms]
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
-      en: "You put `bird`, and the app is told “PUT bird” without asking again. The dot is that event."
-      zh: "你写入 `bird`，应用无需轮询就收到了通知“PUT bird”。圆点就是这个事件。"
+      en: "You put `bird`, and the app gets the event “PUT bird” without asking again."
+      zh: "你写入 `bird`，应用无需轮询就收到了事件“PUT bird”。"
     of: stage
