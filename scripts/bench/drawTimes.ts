@@ -9,6 +9,13 @@ export interface DrawTimesScope {
 /** The page or worker whose `globalThis.drawn` holds the times. */
 export type Recorder = Pick<Page, 'evaluate'>;
 
+/** The frames in the `durationMs` from the first one on, divided by that time. Unlike a median interval, this counts every stall. */
+export function framesPerSecond(stamps: readonly number[], durationMs: number): number {
+  const [first = 0] = stamps;
+  const frames = new Set(stamps.filter((stamp) => stamp < first + durationMs));
+  return frames.size / (durationMs / 1_000);
+}
+
 /** Requests every animation frame of the main thread, and records those that it gets. */
 export async function recordMainThreadFrames(page: Page): Promise<Recorder> {
   await page.evaluate(`(() => {

@@ -15,7 +15,7 @@ import { DEFAULT_WORKLOAD } from '../../src/sim/index.ts';
 import { BUDGETS, measureVisit, sum } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { countCallsOfScenes } from './callCounts.ts';
-import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
+import { type DrawTimesScope, framesPerSecond, recordDrawTimes } from './drawTimes.ts';
 import { TRACE_OPTIONS, workPerFrame } from './frameWork.ts';
 import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
@@ -132,10 +132,10 @@ async function answers(browser: Browser, url: string): Promise<BenchFigure[]> {
 }
 
 /**
- * Frame timing with five members, 200 ms links, and 100 puts a second from four clients. `interval` is the time between two redraws
- * of the stage, on whichever thread. `work` is the main thread's CPU time per frame, summed over the tasks of a Chromium trace (bus
- * messages, React, painters, style, layout, paint, and the tracing itself). Wall time would also count waiting for a core: of two
- * cores, one draws and one runs six workers.
+ * Frame timing with five members, 200 ms links, and 100 puts a second from four clients. `frame-rate` is the number of redraws of
+ * the stage, divided by the seconds of the run. `interval` is the time between two redraws, on whichever thread. `work` is the main
+ * thread's CPU time per frame, summed over the tasks of a Chromium trace (bus messages, React, painters, style, layout, paint, and
+ * the tracing itself). Wall time would also count waiting for a core: of two cores, one draws and one runs six workers.
  */
 async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
   const figures: BenchFigure[] = [];
@@ -146,7 +146,8 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
     ['1:50', 1 / 50],
     ['1', 1],
   ] as const) {
-    const samples: Record<'interval50' | 'interval99' | 'work50' | 'work99' | 'inflight', number[]> = {
+    const samples: Record<'rate' | 'interval50' | 'interval99' | 'work50' | 'work99' | 'inflight', number[]> = {
+      rate: [],
       interval50: [],
       interval99: [],
       work50: [],
@@ -177,9 +178,11 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
         },
         { pace, lasts: RUN_MS },
       );
+      const drawn = await painter.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn);
+      samples.rate.push(framesPerSecond(drawn, RUN_MS));
       // Drops the first half second, while playback starts, and the last redraws, which belong to the pause.
       const workTimes = workPerFrame((await browser.stopTracing()).toString()).slice(15);
-      const stamps = (await painter.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn)).slice(30, -3);
+      const stamps = drawn.slice(30, -3);
       const intervals = stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp));
       samples.interval50.push(quantile(intervals, 0.5));
       samples.interval99.push(quantile(intervals, 0.99));
@@ -199,6 +202,7 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
     const id = `ui/members=5/inflight=200/speed=${name}`;
     figures.push(
       { id: `${id}/inflight`, value: median(samples.inflight), unit: 'count' },
+      { id: `${id}/frame-rate`, value: median(samples.rate), unit: 'fps' },
       { id: `${id}/interval-p50`, value: median(samples.interval50), unit: 'ms' },
       { id: `${id}/interval-p99`, value: median(samples.interval99), unit: 'ms' },
       { id: `${id}/work-p50`, value: median(samples.work50), unit: 'ms' },
