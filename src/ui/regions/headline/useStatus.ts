@@ -61,15 +61,17 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
 
   const [statement, reason] = wordLines(messages, drawn, explanation);
   const { why } = explanation;
-  const status = {
+  const status: HeadlineStatus = {
     explanation,
     statement: revealsStatus ? statement : chrome.withheld,
-    reason: explanations ? (stepCaption ?? (isFree && isUnplayed ? chrome.pressPlay(reason) : reason)) : '',
+    reason: '',
     userTexts: userTextsOf([explanation, stepFacts]),
   };
   if (!explanations) return status;
+  const usualReason = isFree && isUnplayed ? chrome.pressPlay(reason) : reason;
   return {
     ...status,
+    reason: stepCaption ?? usualReason,
     isStepCaption: stepCaption !== undefined,
     announcement: step?.announcement ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };

@@ -1,6 +1,5 @@
 /** The members' roles at the playhead and the recent events, as text for screen readers. */
-import { shallow } from 'zustand/vanilla/shallow';
-import { truncate } from '../../../base/index.ts';
+import { deepEqual, truncate } from '../../../base/index.ts';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
@@ -21,19 +20,17 @@ interface ListedEvent {
 
 export function MemberRolesA11y() {
   const messages = useMessages();
-  const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
+  const lanes = useFrame(
+    (frame) => frame.members.map((member) => ({ name: member.name, role: memberState(member), term: member.term })),
+    deepEqual,
+  );
   return (
     <ul className="visually-hidden" data-twin="lanes" aria-label={messages.chrome.timeline}>
-      {lanes.map((lane) => {
-        const [name = '', role = '', term = '0'] = lane.split(' ');
-        // The role is a valid key, because `lanes` was built from memberState above.
-        const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles];
-        return (
-          <li key={name} data-member={name} data-role={role} data-term={term}>
-            {messages.chrome.lane(name, text, Number(term))}
-          </li>
-        );
-      })}
+      {lanes.map(({ name, role, term }) => (
+        <li key={name} data-member={name} data-role={role} data-term={term}>
+          {messages.chrome.lane(name, messages.chrome.roles[role], term)}
+        </li>
+      ))}
     </ul>
   );
 }
