@@ -80,7 +80,7 @@ const MAX_WAIT = 3_600 * SECOND;
 /** Rejects unknown keys and keys that have no effect on this kind of step. */
 export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP_KEYS)[number], YamlNode>>> {
   for (const [entry, text] of node.spellings()) {
-    // As keys, these more likely stand for `of` and `within`.
+    // The keys `member`, `role` and `timeout` are more likely mistakes for `of` and `within` than misplaced actions.
     const action = /^(member:|role:|timeout: *[\d.]+ *m?s)/.test(text) ? undefined : meantAction(text);
     if (action !== undefined) entry.failSyntax(`an action needs a do step: write “- do: ${action}”`);
   }
@@ -101,7 +101,7 @@ export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP
   if (reveal === undefined || reveal.json() === null) return fields;
   if (!reveal.isMapping())
     reveal.failSyntax(`takes no text, because it shows the why of the answers; its keys are ${REVEAL_KEYS.join(', ')}`);
-  // The keys of a reveal may be beside it or inside it.
+  // A reveal's options may be keys of the step, or be nested under `reveal`.
   const inner = reveal.fields(...REVEAL_KEYS);
   for (const key of REVEAL_KEYS) if (key in inner) fields[key]?.fail('is given twice');
   return { ...fields, ...inner };
@@ -116,7 +116,7 @@ export class StepReader {
   readonly #lesson: LessonScope;
   /** The latest question has no reveal yet. */
   #isQuestionOpen = false;
-  /** The latest stop's `button`, until an action follows it. */
+  /** The latest stop's `button`. The next action clears it, and a button that no action follows is an error. */
   #button: YamlNode | undefined;
 
   constructor(memberCount: number, lesson: LessonScope = { draw: undefined, stepIds: new Set() }) {
@@ -173,7 +173,7 @@ export class StepReader {
       at: 0,
       ...(say && { say: readNarration(say) }),
       ...(ask && { ask: readNarration(ask) }),
-      // A reveal is validated as a caption, which has the same keys.
+      // `readRunPart` reads only captions and questions, so a reveal is passed as an empty caption, whose text is dropped below.
       ...(reveal && { say: '' }),
       ...(lesson.draw && { draw: lesson.draw }),
       ...(button && { button: readNarration(button) }),

@@ -1,4 +1,7 @@
-/** "Do you grant this vote?" Every refusal that is asked has exactly one reason. */
+/**
+ * Defines the exercise in which the student decides whether to grant a RequestVote. `caseOf` rejects a generated question if the
+ * vote would be refused for more than one reason, so that each question tests a single rule.
+ */
 import { compareLogs, lastTerm, type Terms } from '../figures/index.ts';
 import type { RaftCase, RaftKindDefinition } from './raftKind.ts';
 

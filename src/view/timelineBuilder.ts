@@ -33,14 +33,14 @@ export interface TimelineBuilder {
   /** The members that were crashed and not started since. */
   readonly crashed: Set<number>;
   readonly bands: TermBand[];
-  /** The highest term that a member of the latest generation has entered. It has no band while an earlier leader leads. */
+  /** The highest term that a member of the latest generation has entered. Its band begins once no earlier leader still leads. */
   highestTerm: number;
   /** The members of the latest generation, whose terms make the bands from `firstBand` on; undefined in the first generation. */
   newCluster: { readonly generation: number; readonly firstBand: number; readonly members: Set<number> } | undefined;
   readonly events: TimelineEvent[];
   /** The `lock` and `elect` commands that have not released their key. */
   readonly contenders: Set<LockContender & { step: LockStep }>;
-  /** By client, the name of its latest command and the requests that this has made. */
+  /** By client, the name of its latest command and the requests that this command has made. */
   readonly commands: Map<number, { readonly name: string; readonly requests: Set<string> }>;
   workload: WorkloadSample[] | undefined;
   timeline: Timeline;
@@ -113,7 +113,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
         state.highestTerm = 0;
       }
       if (BootRow.generation(row) === state.newCluster?.generation) state.newCluster.members.add(row.a);
-      // A crash in the instant of a start has its stop row before the rows of the boot.
+      // If a member is started and crashed at the same time, its stop row precedes its boot row, and it must stay stopped.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
       return;
     case ROW_KIND.stop:
@@ -153,12 +153,16 @@ function asTyped({ contenders, commands }: TimelineBuilder, action: Action): Act
   return { ...action, text: firstCallText(commands, action) };
 }
 
-/** Only the first call of any other command is labelled. A command makes each request once, so a repetition begins the next. */
+/**
+ * Returns the label of a command's first call, and '' for its later calls. A command never repeats a request, so a repeated request
+ * means that the client has run the command again.
+ */
 function firstCallText(commands: TimelineBuilder['commands'], action: CallAction): string {
   const { client, request, text } = action;
   const part = commandPartOf(action);
   const { name, position } = part ?? { name: COMMAND_NAMES[request.type], position: 1 };
-  // A login may fail, and must not take the place of the request with the command's arguments.
+  // A command with credentials sends Authenticate first. That call is labelled, because the command ends there if it fails. It is
+  // not recorded in `commands`, so the next call, which has the command's arguments, is labelled too.
   if (request.type === 'authenticate') return position === 1 ? text : '';
   const key = `${position} ${request.type} ${request.type === 'alarm' && request.action}`;
   const latest = commands.get(client);
@@ -167,7 +171,7 @@ function firstCallText(commands: TimelineBuilder['commands'], action: CallAction
   return isFirst ? (part?.name ?? text) : '';
 }
 
-/** The action's message was not in flight. */
+/** Marks the event of a drop, delay or duplication as harmless, because the message that it targets was not in flight. */
 function markIneffective({ events }: TimelineBuilder, time: number, action: Action | undefined): void {
   const at = events.findLastIndex((event) => event.time === time && event.kind === action?.type && event.fault);
   const event = events[at];
@@ -242,7 +246,7 @@ function eventOf(state: TimelineBuilder, action: Action, time: number): Timeline
   return { ...event, action: { ...description, is }, kind: kindOf(action), fault: isHarmful(action), members };
 }
 
-/** The journal records such a partition as a plain cut, so only its links identify it. */
+/** The journal records a partition into three or more groups as a plain cut, so this function recognizes it by its links. */
 function makesThreeOrMoreGroups({ current, segments }: TimelineBuilder, fault: Fault): boolean {
   if (fault.type !== 'cut') return false;
   // A removed member keeps its lane, where it counts as stopped.
@@ -252,7 +256,8 @@ function makesThreeOrMoreGroups({ current, segments }: TimelineBuilder, fault: F
 }
 
 /**
- * A move builds a wall, and at once removes the old one. The network is still split then, so the removal must not read as a repair.
+ * Moving a member across a partition adds a new wall, and removes the old wall at the same time. The network is still split, so the
+ * removal is described as part of the new partition, and not as a repair.
  */
 function asPartOfMove(event: TimelineEvent, previous: TimelineEvent | undefined): TimelineEvent {
   const isMove = event.kind === 'unwall' && previous?.time === event.time && previous.action?.is === 'split';

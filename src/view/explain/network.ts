@@ -1,4 +1,7 @@
-/** States the network's shape in the large line. The small line names its parts, and whom it costs the leader or a majority. */
+/**
+ * Explains cut links in the headline. The large line states the network's shape. The small line names the parts of that shape, and
+ * says which members have lost contact with the leader or with a majority.
+ */
 import { activeLeaders, quorumLossOf, reachesQuorum } from '../availability/index.ts';
 import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
 import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
@@ -26,7 +29,10 @@ export function explainShapeWithoutMajority(situation: Situation): Finding | und
   return explainNetwork(complexNetworkOf(frame), situation);
 }
 
-/** Only these members reach the majority that has come back. The small line follows their campaign, or states the shape. */
+/**
+ * Explains that a majority can communicate again, but that only the members in `only` reach it. The small line describes their
+ * election if one is under way, and otherwise the network's shape.
+ */
 export function explainPartialMajority(only: readonly string[], { frame }: Situation): Finding | undefined {
   const members = frame.members.filter(({ name }) => only.includes(name));
   if (!members.every((member) => reachesQuorum(frame, member))) return undefined;
@@ -42,13 +48,14 @@ function explainNetwork(shape: NetworkShape | undefined, situation: Situation): 
 function effectOf({ frame, leader, leadership: { leaderStatus } }: Situation): ClusterActivity | undefined {
   const { shortage } = frame.clusterFacts;
   if (shortage !== undefined) return shortage.cause === 'links' ? { type: 'majorityLost', ...shortage } : undefined;
-  // A message rule may be what cuts a member off.
+  // While a message rule is active, that rule and not the network's shape may be the reason why a member is cut off.
   if (frame.faults.rules.length > 0) return undefined;
   const [current] = activeLeaders(frame);
   if (current !== undefined && leaderStatus.type === 'cutOffLeader')
     return { type: 'cutOff', members: [current.name], lost: quorumLossOf(frame, current) };
   if (leader === undefined) return undefined;
-  // The sentence has one direction. A member that it left out would seem to have recovered.
+  // `explainCutOff` names only the members that have lost the same direction of their link to the leader. If it omits a member
+  // that is cut off, the reader would think that this member has recovered, so no effect is stated.
   const effect = explainCutOff(frame, leader)?.activity;
   return effect?.type === 'cutOff' && effect.members.length === cutOffMembers(frame, leader).length ? effect : undefined;
 }

@@ -44,7 +44,7 @@ export interface LessonPlayer {
   /** Returns from taking over, a branch or a challenge to the last step. */
   returnToLesson(): void;
   startChallenge(): Promise<void>;
-  /** Closes the lesson and returns to the run that it replaced. A file's run stays, as does one that was handed over. */
+  /** Closes the lesson and restores the run that it replaced. The current run stays if it is from a file or was handed over. */
   leave(): Promise<void>;
 }
 
@@ -55,7 +55,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const store = createLessonStore();
   const library = createLessonLibrary(actions.reportChunkError);
   const dispatch = drivePlayer(app, store);
-  /** The id of the run of the article's companion, if the lesson was opened from there. */
+  /** If the lesson was opened from the article companion, the id of the companion's run, to which `leave` returns. */
   let companionId: string | undefined;
 
   const player: LessonPlayer = {
@@ -88,7 +88,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     },
     setAutoplay: (isAutoplay) => dispatch({ type: 'setAutoplay', isAutoplay }),
     returnToLesson() {
-      // A new request would restart the run that an earlier press is waiting for.
+      // If an earlier call is still loading the lesson's run, a new open request would restart that load.
       const { load } = store.getState();
       if (load === undefined || load.start !== undefined) beginOpenRequest(app);
       toasts.getState().dismissAction();
@@ -121,7 +121,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   function navigateLesson(control: PlaybackControl): boolean {
     const { current } = store.getState();
     if (current === undefined) return false;
-    // A clicker may have gone one step too far.
+    // A presenter may pass the lesson's end by accident, so Back returns to the lesson while the run is unedited.
     if (control === 'back' && isHandedOver(current) && !recent.getState().infoOf(runs.getState().run).isEdited)
       player.returnToLesson();
     else if (!isInScene(current) || (control === 'play' && current.where !== 'step')) return false;
@@ -143,7 +143,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   return player;
 }
 
-/** The run becomes the user's, and stays in Simple until they choose a view or reload. Only a file keeps its notes. */
+/**
+ * Ends the lesson, and leaves its run open for the user to experiment with. The lesson's captions are removed from the run, unless
+ * they are the notes of a run file. If the page is in the Simple view, it stays so until the user chooses a view or reloads.
+ */
 function handOver({ arrangement, runs }: AppServices, { id }: PlayedLesson): void {
   const { run, setActivity } = runs.getState();
   const { viewMode } = arrangement.getState();
@@ -152,7 +155,7 @@ function handOver({ arrangement, runs }: AppServices, { id }: PlayedLesson): voi
   if (viewMode === 'simple') arrangement.dispatch({ type: 'preferSimple' });
 }
 
-/** The lesson may have paused the active console's client, or crashed its member. */
+/** Activates a console that can run a command, because the lesson may have paused the active one's client or crashed its member. */
 function activateUsableConsole({ pageState, runs }: AppServices): void {
   const { prompt } = pageState.getState();
   const member = prompt?.activateIdle();

@@ -1,11 +1,14 @@
-/** The conditions under which the members run. The `effect` of each row of the fault table changes them. */
+/**
+ * The state of each member's process, disk and clock, and of the links between members. The availability model starts from the
+ * fault-free state, and applies the `effect` of each active fault (see table.ts) to predict what the cluster can still do.
+ */
 import type { CutCause, Links, MessageRule } from '../../../sim/index.ts';
 import type { Frame } from '../../frame/frame.ts';
 
 export interface MemberConditions {
-  /** 'exiting': it has received SIGTERM. */
+  /** 'exiting': the process has received SIGTERM. */
   process: 'running' | 'exiting' | 'paused' | 'stopped';
-  /** 'wiped': its data directory is empty. 'suspect': it may lack entries that it has acknowledged, so Raft may panic. */
+  /** 'wiped': the data directory is empty. 'suspect': the member may lack entries that it has acknowledged, so Raft may panic. */
   data: 'intact' | 'wiped' | 'suspect';
   /** Duration of an fsync, µs; Infinity if the disk is stalled. */
   syncTime: number;
@@ -45,5 +48,5 @@ export function changeMember(
   if (member !== undefined && (ifProcess ?? member.process) === member.process) Object.assign(member, change);
 }
 
-/** The effect of a fault that changes no answer of the model, or whose consequences the frame already shows. */
+/** The `effect` of a fault that does not alter the availability model's predictions, or that the frame already reflects. */
 export function noEffect(): void {}
