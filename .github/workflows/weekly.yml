@@ -31,6 +31,25 @@ jobs:
       os: ${{ matrix.os }}
       node: ${{ matrix.node }}
 
+  # Real etcd clients against `etcdscope serve` and a tab, and the drills' runbooks against a real etcd.
+  clients:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: scripts/clients/go/go.mod
+          cache-dependency-path: scripts/clients/go/go.sum
+      - name: Check that the runner has Python, Java and Maven, without which their clients would be left out
+        run: python3 -m venv --help > /dev/null && java --version && mvn --version
+      - run: npm ci
+      - run: npm run test:clients
+
   # The README's commands in a fresh clone, in the PowerShell 5.1 that Windows comes with.
   windows:
     runs-on: windows-latest
