@@ -3,8 +3,8 @@
  * be taken as reported.
  */
 import type { Challenge } from '../lessons/challenges/challenge.ts';
-import { judgeChallenge, replayChallenge } from '../lessons/challenges/judgeChallenge.ts';
-import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';
+import { replayChallenge } from '../lessons/challenges/judgeChallenge.ts';
+import { type ChallengeVerdict, isPassed } from '../lessons/challenges/verdict.ts';
 import { type Exercise, type ExerciseId, generateExercise } from '../practice/index.ts';
 import { exercisesOf, journalOf } from './items.ts';
 import type { Assignment, Submission, SubmittedAttempt } from './model.ts';
@@ -42,8 +42,11 @@ export function judgeSubmission(task: GradingTask, replay = judgeAttempt): Verdi
   return itemTasksOf(task).map((each) => each && ('exercises' in each ? solveExercises(each) : replay(each)));
 }
 
-function judgeAttempt({ challenge, attempt }: AttemptTask): ChallengeVerdict {
-  return judgeChallenge(challenge, journalOf(challenge, attempt), attempt.end);
+function judgeAttempt(task: AttemptTask): ChallengeVerdict {
+  const replay = replayAttempt(task);
+  let step = replay.next();
+  while (step.done !== true) step = replay.next();
+  return step.value;
 }
 
 /** It needs no limit of real time: a student chooses only the seeds. */
@@ -74,13 +77,29 @@ const TIME_PER_ROW_MS = 0.25;
 /**
  * Replays an attempt in slices. Before each, it yields the real time in ms that the replay as a whole may have taken by the slice's
  * end. The caller keeps the time, and interrupts a slice that takes longer: the verdict is then {@link tooSlowVerdict}.
+ *
+ * A submission does not say which release it was made with. So an attempt that forces a new cluster also passes if it does with
+ * the members of earlier releases (`Scenario.dialsEveryPeer`).
  */
 export function* replayAttempt({ challenge, attempt }: AttemptTask): Generator<number, ChallengeVerdict> {
-  const replay = replayChallenge(challenge, journalOf(challenge, attempt), attempt.end);
+  const journal = journalOf(challenge, attempt);
+  const { verdict, limitMs } = yield* withTimeLimits(replayChallenge(challenge, journal, attempt.end), 0);
+  if (isPassed(verdict) || !journal.some(({ action }) => action.type === 'forceNewCluster')) return verdict;
+  const run = { ...challenge.run, scenario: { ...challenge.run.scenario, dialsEveryPeer: true } };
+  const earlier = yield* withTimeLimits(replayChallenge({ ...challenge, run }, journal, attempt.end), limitMs);
+  return isPassed(earlier.verdict) ? earlier.verdict : verdict;
+}
+
+/** @param grantedMs the last limit of the attempt's previous replay */
+function* withTimeLimits(
+  replay: Generator<number, ChallengeVerdict>,
+  grantedMs: number,
+): Generator<number, { readonly verdict: ChallengeVerdict; readonly limitMs: number }> {
   for (let rows = 0; ; ) {
-    yield BASE_TIME_MS + rows * TIME_PER_ROW_MS;
+    const limitMs = grantedMs + BASE_TIME_MS + rows * TIME_PER_ROW_MS;
+    yield limitMs;
     const step = replay.next();
-    if (step.done === true) return step.value;
+    if (step.done === true) return { verdict: step.value, limitMs };
     rows = step.value;
   }
 }

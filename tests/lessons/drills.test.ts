@@ -6,23 +6,27 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { replayAttempt } from '../../src/assignments/index.ts';
 import { playScene, withBackup } from '../../src/compiler/compile.ts';
 import { readDrill } from '../../src/compiler/readLessonFile.ts';
 import type { ReportEntry } from '../../src/compiler/report.ts';
-import { type Challenge, judgeChallenge, loadDrill } from '../../src/lessons/index.ts';
-import type { Action } from '../../src/sim/index.ts';
+import { type Challenge, isPassed, judgeChallenge, loadDrill } from '../../src/lessons/index.ts';
+import type { Action, JournalEntry } from '../../src/sim/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
-import { crash, journalOf, play, restart, type Script, wipe, write } from '../sim/checkers/monitoredRun.ts';
+import { crash, journalOf, play, restart, type Script, send, wipe, write } from '../sim/checkers/monitoredRun.ts';
 
 /** @param script times count from the challenge's start */
-function outcomeOf(challenge: Challenge, script: Script, seconds: number): string {
-  const { journal, end } = challenge.run;
-  const attempt = journalOf(script).map(({ at, order, action }) => ({
+function attemptJournal({ run: { journal, end } }: Challenge, script: Script): JournalEntry[] {
+  return journalOf(script).map(({ at, order, action }) => ({
     at: end + at,
     order: journal.length + order,
     action: action.type === 'call' ? { ...action, call: 1_000 + action.call } : action,
   }));
-  return judgeChallenge(challenge, [...journal, ...attempt], end + seconds * SECOND).outcome;
+}
+
+function outcomeOf(challenge: Challenge, script: Script, seconds: number) {
+  const { journal, end } = challenge.run;
+  return judgeChallenge(challenge, [...journal, ...attemptJournal(challenge, script)], end + seconds * SECOND).outcome;
 }
 
 const ALL = [1, 2, 3];
@@ -39,6 +43,40 @@ describe('a wiped member', () => {
     ];
     expect(outcomeOf(challenge, script, 7)).toBe('unfinished');
     expect(outcomeOf({ ...challenge, goal: challenge.goal.replace('removals() > 0 &&', '') }, script, 7)).toBe('solved');
+  });
+});
+
+describe('an attempt that forces both survivors of a lost quorum', async () => {
+  const { challenge } = await loadDrill('quorumLost');
+  const addMember = (member: number) => send(2, { type: 'memberAdd', peerUrls: [`http://n${member}:2380`], isLearner: false });
+  const force = (member: number): Action => ({ type: 'forceNewCluster', member });
+  /** In earlier releases both members had exited by then, so n1 could be wiped and n2 started alone. */
+  const script: Script = [
+    [0, crash(1), crash(2), force(1)],
+    [6, force(2)],
+    [9, wipe(1), restart(2)],
+    [12, addMember(1)],
+    [13, restart(1)],
+    [20, addMember(6)],
+    [21, restart(6)],
+    [23, write(2, '/status', 'ok')],
+  ];
+
+  function gradeOf(script: Script): string {
+    const attempt = { journal: attemptJournal(challenge, script), end: challenge.run.end + 25 * SECOND };
+    const replay = replayAttempt({ challenge, attempt });
+    let step = replay.next();
+    while (step.done !== true) step = replay.next();
+    return step.value.outcome;
+  }
+
+  it('keeps its point if it passed in an earlier release', () => {
+    expect(isPassed({ outcome: outcomeOf(challenge, script, 25) })).toBe(false);
+    expect(gradeOf(script)).toBe('solved');
+  });
+
+  it('gets today’s verdict if it passes in neither', () => {
+    expect(gradeOf(script.slice(0, -1))).toBe(outcomeOf(challenge, script.slice(0, -1), 25));
   });
 });
 

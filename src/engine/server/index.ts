@@ -5,7 +5,7 @@ export { COMPARE_OPERATORS } from './api/index.ts';
 export { bootMember, readDisk } from './boot.ts';
 export { isReadOnly } from './calls/txn.ts';
 export { isLeaderless } from './calls/watches.ts';
-export { checkBootstrap } from './cluster/bootstrapCheck.ts';
+export { type BootstrapFailure, checkBootstrap, rejectedStart } from './cluster/bootstrapCheck.ts';
 export { annotateFields } from './codec/annotate.ts';
 export { InternalRaftRequest } from './codec/logMessages.ts';
 export {
@@ -17,7 +17,14 @@ export {
   type LoggedRequest,
 } from './codec/requestCodec.ts';
 export { handleInput, observePeer, takeOutputs } from './memberLoop.ts';
-export type { DiskRecord, MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
+export type {
+  DiskRecord,
+  MemberInput,
+  MemberOutput,
+  PeerCondition,
+  PeerMessage,
+  PeerObservation,
+} from './process/inputsAndOutputs.ts';
 export type { MemberConfig } from './process/memberConfig.ts';
 export { etcdServerRules, type ServerRules } from './process/safetyRules.ts';
 export {

@@ -22,13 +22,14 @@ import { installSnapshot, logReceivedSnapshot, onSnapshotLost, onSnapshotReceive
 import { mayTakeReady, onSynced, persistAndSend } from './disk/storageWrites.ts';
 import { handleInternalOutcomes } from './internalOutcomes.ts';
 import { flushRaftLines, idField, writeServerLine } from './logging/logger.ts';
+import { logRejectedPeer } from './logging/peerLog.ts';
 import { advanceTicks } from './peers/initialElectionTicks.ts';
 import { onConnected, onDisconnected, onUnreachable, tickPeers } from './peers/peerHealth.ts';
 import { onPeerCondition, tickStreams } from './peers/peerStreams.ts';
 import { electionTimeout, isPeriodDue } from './peers/timeouts.ts';
 import { countReceived } from './peers/trafficMetrics.ts';
 import { tickVersionCheck } from './peers/versionCheck.ts';
-import type { MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
+import type { MemberInput, MemberOutput, PeerMessage, PeerObservation } from './process/inputsAndOutputs.ts';
 import { handleCancel, handleRequest, releaseHeldRequests } from './requests.ts';
 import type { Member } from './state/memberState.ts';
 import { tickBackend } from './state/quota.ts';
@@ -134,12 +135,13 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
 export function observePeer(
   member: Member,
   peer: Id64,
-  condition: PeerCondition,
+  condition: PeerObservation,
   process: number,
   now: number,
 ): readonly MemberOutput[] {
   member.now = now;
-  onPeerCondition(member, peer, condition, process);
+  if (condition === 'rejected') logRejectedPeer(member, peer);
+  else onPeerCondition(member, peer, condition, process);
   return takeOutputs(member);
 }
 

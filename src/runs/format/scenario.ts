@@ -73,7 +73,7 @@ const OPTIONS = record<ServerOptions>({
 
 const RESTORE = record<RestoreOptions>({ bumpRevision: withDefault(NUMBER, 0), markCompacted: withDefault(flag, false) });
 
-const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe' | 'firstMemberUrls'>> = {
+const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe' | 'dialsEveryPeer' | 'firstMemberUrls'>> = {
   seed: withDefault(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
   members: withDefault(MEMBER, 5, 'Number of founding members'),
   epoch: withDefault(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
@@ -104,7 +104,7 @@ const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe' | 'firstMemberUrls'>> = {
 };
 
 /** In a file, `unsafe` may also name `no-check-quorum`, and have any order. */
-type WrittenScenario = Omit<Scenario, 'unsafe'> & { readonly unsafe?: readonly UnsafeSwitch[] };
+type WrittenScenario = Omit<Scenario, 'unsafe' | 'dialsEveryPeer'> & { readonly unsafe?: readonly UnsafeSwitch[] };
 
 const UNSAFE = optional(list(word(...UNSAFE_SWITCHES), { most: UNSAFE_SWITCHES.length }), 'Switches, at most one for each rule');
 

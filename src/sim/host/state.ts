@@ -1,7 +1,7 @@
 /** The state of a host, and the types of its inputs and results. */
 import type { Chunks } from '../../base/index.ts';
 import type { MemberId, Raft, TrackerConfig } from '../../engine/raft/index.ts';
-import type { Member, MemberConfig, MemberInput, MemberOutput, PeerCondition, PutHeadroom } from '../../engine/server/index.ts';
+import type { Member, MemberConfig, MemberInput, MemberOutput, PeerObservation, PutHeadroom } from '../../engine/server/index.ts';
 import type { Machines } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
@@ -47,7 +47,7 @@ interface MachineChange {
 export interface PeerChange {
   readonly type: 'peerChange';
   readonly peer: MemberId;
-  readonly condition: PeerCondition;
+  readonly condition: PeerObservation;
   readonly incarnation: number;
 }
 

@@ -5,6 +5,7 @@ import { linkIndex, PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { TransportConnection } from './connectionState.ts';
+import { noticesPeer } from './dialing.ts';
 import { notifyMember } from './inbox.ts';
 import { ADDRESS_SOURCE, type Kernel, type KernelMember } from './state.ts';
 
@@ -31,7 +32,7 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
         [low, high],
         [high, low],
       ] as const) {
-        if (!member.isUp) continue;
+        if (!member.isUp || (isUp && !noticesPeer(kernel, member, peer))) continue;
         notifyMember(member, {
           time: isSilent ? time + PEER_TIMEOUT : notifiedAt,
           source: ADDRESS_SOURCE + peer.ordinal,

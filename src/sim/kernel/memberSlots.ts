@@ -8,9 +8,10 @@ import type { Kernel, KernelMember } from './state.ts';
 export function updateMembership(
   kernel: Kernel,
   member: KernelMember,
-  { index, members }: Extract<MemberOutput, { type: 'members' }>,
+  { index, members, removed }: Extract<MemberOutput, { type: 'members' }>,
 ): void {
   member.memberList = members;
+  member.removedIds = removed;
   for (const { id, peerUrls } of members) {
     if (kernel.places.has(id)) continue;
     let slot = MAX_MEMBERS;
@@ -32,6 +33,8 @@ export function claimSlot(kernel: Kernel, member: KernelMember): boolean {
   if (known !== undefined && known.id !== member.id) {
     member.id = known.id;
     member.disk = createDisk();
+    member.memberList = [];
+    member.removedIds = [];
     member.generation = kernel.membership.generation;
     member.dataDir = 'initial';
   }

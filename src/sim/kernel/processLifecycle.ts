@@ -17,6 +17,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Ext
   member.isUp = true;
   member.incarnation++;
   member.memberList = [];
+  member.removedIds = [];
   return { type: 'boot', config: hostConfigOf(kernel, member), records: diskRecords(member.disk), at };
 }
 

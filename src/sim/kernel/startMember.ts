@@ -1,6 +1,6 @@
 /** Executes the actions that start a stopped member, with or without etcd's flags, and the wipe of its data directory. */
 import { ZERO_ID } from '../../base/index.ts';
-import { checkBootstrap, type MemberInfo } from '../../engine/server/index.ts';
+import { type BootstrapFailure, checkBootstrap, type MemberInfo, rejectedStart } from '../../engine/server/index.ts';
 import { createDisk, diskRecords } from '../environment/disk.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { FaultOf } from '../run/action.ts';
@@ -8,10 +8,12 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, STOP_REASONS } from '../run/trace.ts';
 import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
+import { isRejectedAtStart } from './dialing.ts';
+import { notifyMember } from './inbox.ts';
 import { claimSlot } from './memberSlots.ts';
 import { bootWork, hostConfigOf } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { type Kernel, type KernelMember, memberOf } from './state.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, memberOf } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 
 export function wipeMember(kernel: Kernel, member: KernelMember, at: SimTime, isDestroyed = false): void {
@@ -40,6 +42,7 @@ export function* startMember(
   const isAllWiped = kernel.members.every(({ id, dataDir }) => id === ZERO_ID || dataDir === 'wiped');
   if (member.dataDir === 'wiped' && !bootstrap(kernel, member, type === 'startExisting', at)) return;
   const forceNewCluster = type === 'forceNewCluster' && !isEmpty;
+  if (!isEmpty && !dialPeers(kernel, member, forceNewCluster, at)) return;
   if (forceNewCluster || isAllWiped) yield* beginGeneration(kernel, member, forceNewCluster, at);
   else yield* performWork(kernel, [bootWork(kernel, member, at)]);
   settleConnections(kernel, at);
@@ -59,6 +62,28 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
     member.generation = (peer ?? kernel.membership).generation;
     return true;
   }
+  failStart(kernel, member, failure, at);
+  return false;
+}
+
+/** Makes the first connections of a member with data, which takes no virtual time. False if a peer rejects it, so that it exits. */
+function dialPeers(kernel: Kernel, member: KernelMember, forceNewCluster: boolean, at: SimTime): boolean {
+  const rejecting = respondingPeers(kernel, member).filter((peer) => isRejectedAtStart(kernel, member, peer, forceNewCluster));
+  if (rejecting.length === 0) return true;
+  failStart(kernel, member, rejectedStart({ ...hostConfigOf(kernel, member).member, forceNewCluster }), at);
+  for (const peer of rejecting) {
+    notifyMember(peer, {
+      time: at + linkOf(kernel.network, member.ordinal, peer.ordinal).latency,
+      source: ADDRESS_SOURCE + member.ordinal,
+      sequence: member.addressSequence++,
+      input: { type: 'peerChange', peer: member.id, condition: 'rejected', incarnation: member.incarnation },
+    });
+  }
+  return false;
+}
+
+/** Records a process that exits before it boots, and so leaves its disk as it was. */
+function failStart(kernel: Kernel, member: KernelMember, failure: BootstrapFailure, at: SimTime): void {
   member.incarnation++;
   member.lastStop = { time: at, lines: failure.lines.map((line) => ({ time: at, line })) };
   addRow(
@@ -67,7 +92,6 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
     kernel.actionSequence++,
     makeRow(at, ROW_KIND.stop, { a: member.ordinal, p: STOP_REASONS.indexOf(failure.reason) }),
   );
-  return false;
 }
 
 function respondingPeers({ members, network }: Kernel, { ordinal }: KernelMember): KernelMember[] {

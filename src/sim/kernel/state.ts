@@ -121,6 +121,8 @@ export interface KernelMember {
   isDestroyed?: boolean;
   /** The member list that its process would give to a peer. */
   memberList: readonly MemberInfo[];
+  /** The members whose removal its latest process has applied. */
+  removedIds: readonly MemberId[];
   /** The end of its last process, with the log lines of that instant, which no host holds any more. */
   lastStop: { readonly time: SimTime; readonly lines: readonly HostLine[] } | undefined;
   /** Read it through {@link sortedInbox} where the order matters. */
@@ -350,6 +352,7 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
     generation: 0,
     dataDir: 'initial',
     memberList: [],
+    removedIds: [],
     lastStop: undefined,
     inbox: [],
     isInboxSorted: true,

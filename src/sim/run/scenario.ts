@@ -86,6 +86,11 @@ export interface Scenario extends SwitchFields {
   readonly snapshot?: Bytes;
   /** How the restore changes the snapshot's revisions. Omitted: it keeps them. */
   readonly restoreOptions?: RestoreOptions;
+  /**
+   * Members also dial the peers that they have removed, so two forced members make each other exit, as in earlier releases. Only
+   * the grader sets it, and no file stores it.
+   */
+  readonly dialsEveryPeer?: boolean;
 }
 
 /** A cluster with etcd's defaults on a fault-free network. */

@@ -42,6 +42,7 @@ export const ROW_KIND = {
 /**
  * Why a process ended, by `p` of its stop row. `threw` is a bug; `panic` is Raft's, after data was lost by a wipe or a forced new
  * cluster, or with an unsafe switch. The last three are failed starts with an empty data directory, and have no boot row.
+ * Neither has `removed` if a peer rejects the member as it starts (`kernel/dialing.ts`).
  */
 export const STOP_REASONS = [
   'crash',

@@ -69,11 +69,10 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       if (member.role === 'leader') fold.leadershipChangedAt = row.time;
       member.termAgeAtStop = termAgeAtStop(fold, member, row);
       if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
+      // The process has exited before it booted.
+      if (isFailedStart(member.ending) || (member.ending === 'removed' && member.health !== 'up')) member.startedAt = undefined;
       stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
-      if (isFailedStart(member.ending)) {
-        member.startedAt = undefined;
-        wipeMember(member);
-      }
+      if (isFailedStart(member.ending)) wipeMember(member);
       break;
     case ROW_KIND.role:
       foldRole(fold, member, row);

@@ -18,6 +18,7 @@ import {
   makeRow,
   memberNames,
   namesAt,
+  ordinalsUpTo,
   type ReleasedOutput,
   ROW_KIND,
   replayHistory,
@@ -43,13 +44,13 @@ export interface PlayedCase {
   readonly history: History;
   readonly monitor: Monitor;
   readonly released: readonly ReleasedOutput[];
-  /** All three members at each `look`, and at the end. */
+  /** All members at each `look`, and at the end. */
   readonly observations: readonly (readonly Observation[])[];
 }
 
-export function playCase(steps: readonly string[], seed = 1): PlayedCase {
+export function playCase(steps: readonly string[], seed = 1, size = 3): PlayedCase {
   const released: ReleasedOutput[] = [];
-  const scenario = { ...freshScenario(3, seed), boot: 'etcd' as const };
+  const scenario = { ...freshScenario(size, seed), boot: 'etcd' as const };
   const history = createHistory(scenario, { onRelease, onCheckpoint() {} });
   const monitor = createMonitor(history.run);
   function onRelease(output: ReleasedOutput): void {
@@ -88,7 +89,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
   }
 
   wait(4 * SECOND);
-  for (const member of [2, 3]) call([member], { type: 'moveLeader', targetId: idOf(1) });
+  for (const member of ordinalsUpTo(size).slice(1)) call([member], { type: 'moveLeader', targetId: idOf(1) });
   put('a', 1);
   wait(SECOND);
   const startedAt = kernel.now;
@@ -98,7 +99,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
     const n = Number(operand);
     const running = [...hosts.keys()].sort().slice(0, 1);
     if (word === 'wait') wait(n * SECOND);
-    else if (word === 'look') observations.push([1, 2, 3].map(observe));
+    else if (word === 'look') observations.push(ordinalsUpTo(size).map(observe));
     else if (word === 'put') put(operand, Number(at));
     else if (word === 'remove') call(running, { type: 'memberRemove', id: idOf(n) });
     else if (word === 'add') call(running, { type: 'memberAdd', peerUrls: addressOf(scenario, n).peerUrls, isLearner: false });

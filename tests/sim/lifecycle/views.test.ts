@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { createPrng, pick } from '../../../src/base/index.ts';
 import { raftLastIndex } from '../../../src/engine/raft/index.ts';
-import { eventLogOf, memberAt, packRows, SECOND } from '../../../src/sim/index.ts';
+import { type Action, eventLogOf, memberAt, packRows, replayHistory, SECOND } from '../../../src/sim/index.ts';
 import {
   appliedValue,
   createFrameBuilder,
@@ -82,6 +82,31 @@ test('a forced member behind a partition is a split brain', () => {
   const played = playCase(['isolate 3', 'stop 3', 'start 3 --force-new-cluster', 'wait 2', 'put b 1', 'put c 3', 'wait 1']);
   expectTrueFrame(played);
   expect(explain(framesOf(played)()).why).toEqual({ type: 'splitBrain', old: 'n1', forced: 'n3' });
+});
+
+const FORCED_N1 = ['stop 1,2,3', 'start 1 --force-new-cluster', 'wait 6'];
+
+test('a second forced member that is rejected leaves the first one’s cluster on the page', () => {
+  const played = playCase([...FORCED_N1, 'start 2 --force-new-cluster', 'wait 3']);
+  const frame = framesOf(played)();
+  expect(explain(frame).leaderStatus).toMatchObject({ type: 'leads', leader: 'n1' });
+  expect(frame.newCluster).toMatchObject({ generation: 1, member: 1 });
+  expect(frame.changeList.at(-1)).toMatchObject({ type: 'exitedRemoved', members: ['n2'] });
+  expect(recoveryOf(frame)).toMatchObject({ member: 2, problem: 'rejected', step: 'add', forced: { name: 'n1' } });
+});
+
+test('a rejected member can be started again in the same instant', () => {
+  const played = playCase(FORCED_N1);
+  const { now, journal } = played.history.run.kernel;
+  const actions: Action[] = [
+    { type: 'forceNewCluster', member: 2 },
+    { type: 'crash', member: 1 },
+    { type: 'restart', member: 2 },
+  ];
+  const entries = actions.map((action, i) => ({ at: now, order: journal.length + i, action }));
+  replayHistory(played.history, entries, now + SECOND);
+  expectTrueFrame(played);
+  expect(framesOf(played)().members[1]).toMatchObject({ health: 'up', ending: undefined });
 });
 
 test('members that were all wiped form a new cluster', () => {

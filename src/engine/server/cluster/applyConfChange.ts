@@ -3,7 +3,7 @@ import { ZERO_ID } from '../../../base/index.ts';
 import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
-import { logPeerAdded, logPeerRemoved, logPeerUpdated } from '../logging/peerLog.ts';
+import { logPeerAdded, logPeerRemoved, logPeerUpdated, REMOVAL_LINES } from '../logging/peerLog.ts';
 import { onDisconnected } from '../peers/peerHealth.ts';
 import { closeStreams } from '../peers/peerStreams.ts';
 import { maxLearners } from '../process/serverFlags.ts';
@@ -51,15 +51,15 @@ export function rejectConfChange(member: Member, change: ConfChangeV1, refusal: 
 
 /** Emits the current member list for the simulation, which starts the members' processes. */
 export function emitMembers(member: Member, index: number): void {
-  member.outputs.push({ type: 'members', index, members: member.membership.members });
+  const { members, removed } = member.membership;
+  member.outputs.push({ type: 'members', index, members, removed });
 }
 
 /** Schedules the exit of this member after its removal from the cluster. */
 export function beginStop(member: Member): void {
   if (member.changes.stopAt !== undefined) return;
   member.changes.stopAt = member.now + STOP_DELAY;
-  writeServerLine(member, 'warn', 'server error', [['error', 'the member has been permanently removed from the cluster']]);
-  writeServerLine(member, 'warn', 'data-dir used by this member must be removed');
+  for (const { level, message, fields } of REMOVAL_LINES) writeServerLine(member, level, message, fields);
 }
 
 /** Disconnects a removed peer, or begins to stop if this member was the one removed. */

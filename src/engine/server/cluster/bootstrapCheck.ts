@@ -1,17 +1,19 @@
 /**
- * The check of a member that starts with an empty data directory against its peers' member lists
+ * The starts that fail because of a peer. A member with an empty data directory is checked against its peers' member lists
  * (etcd-io/etcd:server/etcdserver/bootstrap.go, bootstrapNewClusterNoWAL and bootstrapExistingClusterNoWAL).
  */
 import { formatHex } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
+import { idField } from '../logging/logger.ts';
+import { REMOVAL_LINES } from '../logging/peerLog.ts';
 import { commandLineOf, dataDir, serverIdentityFields } from '../logging/startupLog.ts';
 import type { MemberConfig } from '../process/memberConfig.ts';
 import type { LineField, LineLevel, ServerLine } from '../process/serverLogLine.ts';
 import { describeMember } from '../stateMachine/membership.ts';
 
-/** The process exits with status 1 after logging these lines. */
+/** The process exits after logging these lines. */
 export interface BootstrapFailure {
-  readonly reason: 'alreadyBootstrapped' | 'noPeers' | 'notListed';
+  readonly reason: 'alreadyBootstrapped' | 'noPeers' | 'notListed' | 'removed';
   readonly lines: readonly ServerLine[];
 }
 
@@ -36,8 +38,23 @@ export function checkBootstrap(config: MemberConfig, members: readonly MemberInf
   return failure(config, 'notListed', `error validating peerURLs ${cluster}: member count is unequal`);
 }
 
+/** The start of a member with data, whose first connection a peer rejects because it has removed the member. */
+export function rejectedStart(config: MemberConfig): BootstrapFailure {
+  const restart = config.forceNewCluster === true ? 'forcing restart member' : 'restarting local member';
+  const lines = [
+    line('info', 'Running: ', ['args', commandLineOf(config)]),
+    line('info', 'server has already been initialized', ['data-dir', dataDir(config)], ['dir-type', 'member']),
+    line('info', restart, idField('cluster-id', config.cluster.clusterId), idField('local-member-id', config.id)),
+    ...REMOVAL_LINES,
+  ];
+  return { reason: 'removed', lines };
+}
+
+function line(level: LineLevel, message: string, ...fields: LineField[]): ServerLine {
+  return { level, logger: '', message, fields };
+}
+
 function failure(config: MemberConfig, reason: BootstrapFailure['reason'], error: string): BootstrapFailure {
-  const line = (level: LineLevel, message: string, ...fields: LineField[]): ServerLine => ({ level, logger: '', message, fields });
   const lines = [
     line('info', 'Running: ', ['args', commandLineOf(config)]),
     line('info', 'Initialize and start etcd server', ['data-dir', dataDir(config)], ['dir-type', 'empty']),

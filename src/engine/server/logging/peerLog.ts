@@ -1,7 +1,7 @@
 /** Log lines about peer connections (etcd-io/etcd:server/etcdserver/api/rafthttp). */
 import { formatHex, goDuration, type Id64, withoutScheme } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import type { LineField } from '../process/serverLogLine.ts';
+import type { LineField, ServerLine } from '../process/serverLogLine.ts';
 import type { Member } from '../state/memberState.ts';
 import { findMember } from '../stateMachine/membership.ts';
 import { idField, writeServerLine } from './logger.ts';
@@ -176,6 +176,17 @@ function logLostReader(member: Member, id: Id64, stream: string, error: string):
 function logInactive(member: Member, id: Id64, error: string): void {
   writeServerLine(member, 'warn', 'peer became inactive (message send to peer failed)', [idField('peer-id', id), ['error', error]]);
 }
+
+/** What a member logs when it learns of its own removal. */
+export const REMOVAL_LINES: readonly ServerLine[] = [
+  {
+    level: 'warn',
+    logger: '',
+    message: 'server error',
+    fields: [['error', 'the member has been permanently removed from the cluster']],
+  },
+  { level: 'warn', logger: '', message: 'data-dir used by this member must be removed', fields: [] },
+];
 
 /** Logs a connection attempt by a removed member. */
 export function logRejectedPeer(member: Member, id: Id64): void {

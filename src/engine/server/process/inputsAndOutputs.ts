@@ -26,6 +26,9 @@ export interface WallClockLead {
 /** How a peer appears on the network. A `cut` link, in either direction, hides the state of its process. */
 export type PeerCondition = 'up' | 'paused' | 'down' | 'cut';
 
+/** `rejected`: a process of a removed peer has dialed this member at startup, and has exited on the response. */
+export type PeerObservation = PeerCondition | 'rejected';
+
 export type MemberInput =
   /** One heartbeat interval (100 ms by default) has passed on the member's clock. */
   | { readonly type: 'tick'; readonly wallClockLeads?: readonly WallClockLead[] }
@@ -148,8 +151,13 @@ export type MemberOutput =
     }
   /** An applied entry advanced the store to `revision`. A deletion has version 0. */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly revision: number; readonly changes: readonly KeyValue[] }
-  /** The members as they are after `index` was applied. */
-  | { readonly type: 'members'; readonly index: LogIndex; readonly members: readonly MemberInfo[] }
+  /** The members, and the ids of the removed ones, as they are after `index` was applied. */
+  | {
+      readonly type: 'members';
+      readonly index: LogIndex;
+      readonly members: readonly MemberInfo[];
+      readonly removed: readonly Id64[];
+    }
   /** The process exits because the member was removed from the cluster, or has shut down. */
   | { readonly type: 'exit' }
   | { readonly type: 'log'; readonly line: LogLine | ServerLine };
