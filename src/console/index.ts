@@ -71,12 +71,12 @@ export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts
 export { type CommandOptions, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
 export { hintForContainer, inContainer } from './session/container.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
-export { queuedCommands, waitingCommands } from './session/queuedCommands.ts';
+export { queuedCommands, queueWithoutPasswords, waitingCommands } from './session/queuedCommands.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';
 export * from './session/sessionState.ts';
-export type { SyntaxVerdict } from './session/splitInput.ts';
+export { holdsPassword, type SyntaxVerdict } from './session/splitInput.ts';
 export { type Suggestion, type SuggestionData, type Suggestions, suggest } from './session/suggestions.ts';
 export * from './session/tabCompletion.ts';
 export * from './txnForm/draft.ts';

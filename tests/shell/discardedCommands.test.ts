@@ -41,7 +41,6 @@ describe('Ctrl-C', () => {
     [['$ watch a\n$ put a 1\nput b 2'], 'put a 1 · put b 2'],
     [['watch a', 'user add bob\nsecret\nsecret'], 'user add bob'],
     [['watch a', 'user add bob', 'secret', 'secret\nversion'], 'user add bob · version'],
-    [['watch a', 'user add bob\nsecret\nsecret\nget a | cat'], 'user add bob\nget a | cat'],
   ])('after %j', async (texts, named) => {
     const { transcript } = await interruptAfter(texts);
     expect(transcript).toContain(`Not run: ${named}`);
@@ -61,29 +60,6 @@ describe('Ctrl-C', () => {
     expect(shell.state()).toMatchObject({ input: '', history: [], finished: [] });
     shell.submit('version');
     expect(linesReadByCommands(shell.state().lines).size).toBe(0);
-  });
-});
-
-describe('the history of a pasted script', () => {
-  const script = 'user add bob\nsecret\nsecret\nget a | cat';
-
-  test.each([
-    [script, 'user add bob\nget a | cat'],
-    ['user add \\\nbob\nsecret\nsecret\nget a | cat', 'user add \\\nbob\nget a | cat'],
-    ['add() {\netcdctl user add bob\n}', 'add() {\netcdctl user add bob\n}'],
-  ])('lacks only the passwords if %j is discarded from the queue', async (text, kept) => {
-    const { shell } = await interruptAfter(['watch a', text]);
-    expect(shell.state().history).toEqual(['watch a', kept]);
-  });
-
-  test.each([
-    [script, ['user add bob', 'get a | cat']],
-    [`${script}\nfi`, ['user add bob\nget a | cat\nfi']],
-    ['add() {\netcdctl user add bob\n}', ['add() {\netcdctl user add bob\n}']],
-  ])('has all of %j except its passwords', async (text, history) => {
-    const { terminal, paste } = openPrompt();
-    await paste(text);
-    expect(terminal.shell.state().history).toEqual(history);
   });
 });
 

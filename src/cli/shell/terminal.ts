@@ -108,6 +108,7 @@ export class Terminal {
       {
         scripts: createScripts(),
         helpTexts: (key) => describeHelp(ENGLISH, key),
+        describeOmitted: ENGLISH.console.omittedLines,
         loadFaults: async () => (line) => this.#injectFault(line),
         readSnapshot: async (file) => snapshotStatus(file),
         hintsForAdded: (name, peerUrls) => {

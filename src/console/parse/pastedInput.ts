@@ -2,9 +2,10 @@
  * Decides which pasted lines below a command are its standard input: `txn` blocks, `put` values, `watch -i` lines and passwords.
  */
 
-import { callsEtcdctl, isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
-import { GLOBAL, HELP_FLAG, PUT, USER_ADD, USER_PASSWD, WATCH } from './commandTable.ts';
-import { boolFlag, textFlag } from './flags.ts';
+import { callsEtcdctl, type EtcdctlLine, parseEtcdctlLine } from './classifyLine.ts';
+import { HELP_FLAG, PUT, WATCH } from './commandTable.ts';
+import { boolFlag } from './flags.ts';
+import { countPrompts, takePasswords } from './passwords.ts';
 
 /** The pasted lines that a command reads. */
 export interface PastedInput {
@@ -12,15 +13,17 @@ export interface PastedInput {
   readonly count: number;
   /** The input for the command: the consumed lines without copied prompts. */
   readonly lines: readonly string[];
-  /** The lines are passwords and must not be echoed. */
-  readonly isSecret: boolean;
+  /** The passwords, which the command reads before `lines`. */
+  readonly passwords: readonly string[];
   /** In a copied session, these lines can be distinguished from output. */
   readonly isDistinguishable: boolean;
   /** The command expects more input, but the next line is a command and must not be consumed. */
   readonly isShort?: boolean;
 }
 
-const NO_INPUT: PastedInput = { count: 0, lines: [], isSecret: false, isDistinguishable: false };
+type PlainInput = Omit<PastedInput, 'passwords'>;
+
+const NO_INPUT: PastedInput = { count: 0, lines: [], passwords: [], isDistinguishable: false };
 
 /** The prompt that `txn -i` prints before each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
@@ -31,33 +34,23 @@ const OPERATION = /^\s*(?:put|get|del|delete)\s/;
 export function pastedInputOf(line: string, linesBelow: () => readonly string[]): PastedInput {
   const command = parseEtcdctlLine(line, () => 'x');
   if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NO_INPUT;
-  const { name, path, flags } = command;
-  const { args } = flags;
-  const user = textFlag(flags, GLOBAL.user);
-  const login = user !== '' && !user.includes(':') && textFlag(flags, GLOBAL.password) === '' ? 1 : 0;
-  switch (name) {
-    case 'txn':
-      return args.length === 0 ? readBlocks(linesBelow(), /\betcdctl\b/.test(line)) : NO_INPUT;
-    case 'put':
-      return args.length === 1 && !boolFlag(flags, PUT.ignoreValue) ? upToCommand(linesBelow()) : readPasswords(linesBelow, login);
-    case 'watch':
-      return boolFlag(flags, WATCH.interactive) ? readAll(linesBelow()) : readPasswords(linesBelow, login);
-    case 'user add': {
-      const promptsForPassword =
-        !boolFlag(flags, USER_ADD.noPassword) &&
-        textFlag(flags, USER_ADD.newUserPassword) === '' &&
-        args[0]?.includes(':') === false;
-      return readPasswords(linesBelow, login + (promptsForPassword ? (boolFlag(flags, USER_ADD.interactive) ? 2 : 1) : 0));
-    }
-    case 'user passwd':
-      return readPasswords(linesBelow, login + (boolFlag(flags, USER_PASSWD.interactive) ? 2 : 1));
-    default:
-      return path.length > 1 && path.at(-1)?.children.length === 0 ? readPasswords(linesBelow, login) : NO_INPUT;
-  }
+  const { name, flags } = command;
+  // `put` reads its value to the end of the input before it logs in.
+  if (name === 'put' && flags.args.length === 1 && !boolFlag(flags, PUT.ignoreValue))
+    return { ...upToCommand(linesBelow()), passwords: [] };
+  const promptCount = countPrompts(command);
+  const passwords = promptCount === 0 ? [] : takePasswords(linesBelow(), promptCount);
+  const input = inputAfterLogin(command, line, () => linesBelow().slice(passwords.length));
+  return { ...input, passwords, count: passwords.length + input.count, isShort: passwords.length < promptCount };
+}
+
+function inputAfterLogin({ name, flags }: EtcdctlLine, line: string, linesBelow: () => readonly string[]): PlainInput {
+  if (name === 'txn' && flags.args.length === 0) return readBlocks(linesBelow(), /\betcdctl\b/.test(line));
+  return name === 'watch' && boolFlag(flags, WATCH.interactive) ? readAll(linesBelow()) : NO_INPUT;
 }
 
 /** Reads up to the third empty line. Headings mean that the text was copied from a terminal; empty lines may precede the first. */
-function readBlocks(below: readonly string[], namesEtcdctl: boolean): PastedInput {
+function readBlocks(below: readonly string[], namesEtcdctl: boolean): PlainInput {
   const heading = below.findIndex((line) => HEADING.test(line));
   const hasHeadings = heading >= 0 && below.slice(0, heading).every((line) => line.trim() === '');
   const lines: string[] = [];
@@ -69,7 +62,7 @@ function readBlocks(below: readonly string[], namesEtcdctl: boolean): PastedInpu
     if (line.trim() === '') blocks++;
   }
   const surplus = surplusLines(lines, below.slice(count), namesEtcdctl);
-  return { count: count + surplus.length, lines: [...lines, ...surplus], isSecret: false, isDistinguishable: true };
+  return { count: count + surplus.length, lines: [...lines, ...surplus], isDistinguishable: true };
 }
 
 /**
@@ -87,20 +80,12 @@ function surplusLines(read: readonly string[], rest: readonly string[], namesEtc
   return namesEtcdctl && blocks.some((line) => /^\s*(?:put|del)\s/.test(line)) ? blocks : [];
 }
 
-function readAll(lines: readonly string[]): PastedInput {
-  return { count: lines.length, lines, isSecret: false, isDistinguishable: false };
+function readAll(lines: readonly string[]): PlainInput {
+  return { count: lines.length, lines, isDistinguishable: false };
 }
 
 /** Reads up to the next etcdctl command, which would otherwise be silently consumed as a value. */
-function upToCommand(lines: readonly string[]): PastedInput {
+function upToCommand(lines: readonly string[]): PlainInput {
   const end = lines.findIndex(callsEtcdctl);
   return end < 0 ? readAll(lines) : { ...readAll(lines.slice(0, end)), isShort: true };
-}
-
-function readPasswords(linesBelow: () => readonly string[], count: number): PastedInput {
-  if (count === 0) return NO_INPUT;
-  const below = linesBelow();
-  const end = below.findIndex((line) => line.trim() === '' || isCommandLine(line));
-  const lines = below.slice(0, end < 0 ? count : Math.min(count, end));
-  return { count: lines.length, lines, isSecret: true, isDistinguishable: false, isShort: lines.length < count };
 }

@@ -69,8 +69,7 @@ export function commandsAmong(lines: readonly string[]): readonly string[] {
     const end = Math.min(lines.length, next + MAX_COMMAND_LINES);
     while (next < end && mayBeIncomplete(text.replace(CLOSED_HERE_DOCUMENT, ''))) text += `\n${lines[next++]}`;
     const input = pastedInputOf(text, () => lines.slice(next));
-    const inputLines = input.isSecret ? [] : input.lines;
-    commands.push([text.trim(), ...inputLines].join('\n'));
+    commands.push([text.trim(), ...input.lines].join('\n'));
     next += input.count;
   }
   return commands;

@@ -56,9 +56,9 @@ export interface Connection {
   readonly maxReceived?: number | undefined;
 }
 
-/** Input that is not echoed. On an interrupt, the program prints `interruptMessage` and exits by itself. */
+/** Input that is not echoed. On an interrupt, the program prints `interruptMessage` and exits by itself, if it has one. */
 export interface HiddenInput {
-  readonly interruptMessage: Bytes;
+  readonly interruptMessage?: Bytes;
 }
 
 /** A request from a program to its runner. Times are virtual microseconds. */

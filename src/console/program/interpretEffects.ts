@@ -83,7 +83,7 @@ class Runner implements RunningProgram {
     if (this.#interrupts === 'caught') {
       this.#interrupts = 'pending';
       this.#deliverInterrupt();
-    } else if (this.#parked?.type === 'receive' && this.#parked.secret !== undefined) {
+    } else if (this.#parked?.type === 'receive' && this.#parked.secret?.interruptMessage !== undefined) {
       const { interruptMessage } = this.#parked.secret;
       if (interruptMessage !== '') this.#io.stderr(interruptMessage);
       this.#end({ code: PASSWORD_INTERRUPT_EXIT, signal: undefined });

@@ -1,4 +1,4 @@
-/** The programs that run in place of an entry that is invalid, was meant as input, or needs a shell that has not loaded. */
+/** The programs that run in place of an entry that is invalid, was meant as input, was not stored, or lacks its shell. */
 import { utf8Encode } from '../../base/index.ts';
 import { reportTokenizeError } from '../commands/builtInPrograms.ts';
 import { type ExitCode, emitHint, type Program, printError } from '../program/effects.ts';
@@ -48,6 +48,11 @@ export function* reportUnreadInput(name: string, isKnown: boolean): Program {
   yield* printError(utf8Encode(`bash: ${name}: command not found\n`));
   if (!isKnown) yield* emitHint({ code: 'unread' });
   return 127;
+}
+
+export function* reportWithheld(summary: string): Program {
+  yield* emitHint({ code: 'notRun', commands: [summary] });
+  return 1;
 }
 
 export function* reportShellNotLoaded(): Program {

@@ -1,7 +1,6 @@
 /** The session's history. A command enters it when it is queued, so the arrow keys reach it even if it never runs. */
-import { textWithoutPasswords } from './queuedCommands.ts';
 import type { SessionState } from './sessionState.ts';
-import type { QueuedInput } from './splitInput.ts';
+import { type QueuedInput, shownTextOf } from './splitInput.ts';
 
 export const MAX_HISTORY = 1000;
 
@@ -9,7 +8,7 @@ export const MAX_HISTORY = 1000;
 export function addToHistory(history: readonly string[], entries: readonly QueuedInput[]): readonly string[] {
   const updated = [...history];
   for (const entry of entries) {
-    const text = textWithoutPasswords(entry);
+    const text = shownTextOf(entry);
     if (entry.is !== 'input' && text.trim() !== '' && updated.at(-1) !== text) updated.push(text);
   }
   return updated.slice(-MAX_HISTORY);
@@ -17,7 +16,7 @@ export function addToHistory(history: readonly string[], entries: readonly Queue
 
 /** Replaces a script with its commands, ahead of those that were entered after it. */
 export function expandInHistory(history: readonly string[], script: string, entries: readonly QueuedInput[]): readonly string[] {
-  const index = history.lastIndexOf(textWithoutPasswords({ is: 'script', text: script }));
+  const index = history.lastIndexOf(script);
   if (index < 0) return addToHistory(history, entries);
   const expanded = addToHistory(history.slice(0, index), entries);
   return [...expanded, ...history.slice(index + 1)].slice(-MAX_HISTORY);

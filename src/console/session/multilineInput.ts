@@ -13,6 +13,7 @@ export interface MultilineShell extends Shell {
 export interface MultilineOptions {
   /** Receives each complete command; defaults to the shell's `submit`. */
   readonly submit?: (text: string) => void;
+  /** Receives the buffered lines as they may be shown. */
   readonly onPendingLines?: (pending: string) => void;
 }
 
@@ -25,7 +26,7 @@ export function withMultilineInput(
   const setPending = (text: string): void => {
     if (text === pending) return;
     pending = text;
-    onPendingLines(text);
+    onPendingLines(text === '' ? '' : `${shell.shownText(text.slice(0, -1))}\n`);
   };
   const flush = (text: string): void => {
     setPending('');

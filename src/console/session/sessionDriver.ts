@@ -1,6 +1,7 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
 import { type Bytes, unreachable } from '../../base/index.ts';
 import { decodeNewlines } from '../parse/newlineSymbol.ts';
+import { lacksPassword } from '../parse/passwords.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { ExitCode, Program } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
@@ -9,20 +10,25 @@ import { runProgram } from '../program/interpretEffects.ts';
 import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
-import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput } from './fallbackPrograms.ts';
+import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput, reportWithheld } from './fallbackPrograms.ts';
 import { startedHistory } from './history.ts';
-import { queuedCommands, readEntriesAfter, textWithoutPasswords } from './queuedCommands.ts';
+import { queuedCommands } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
 import { createSession, type SessionState } from './sessionState.ts';
 import {
   createSyntaxChecker,
+  holdsPassword,
+  type InputReader,
   nonEtcdctlCommandIn,
   type QueuedInput,
   readEntries,
+  readEntriesAfter,
   type SyntaxChecker,
+  shownTextOf,
   skippedCommandsOf,
+  summaryOf,
 } from './splitInput.ts';
 import { withLineHints } from './unsetVariableHints.ts';
 
@@ -35,6 +41,8 @@ export interface Shell {
   hasJobs(): boolean;
   /** Whether a text is incomplete, so the prompt should ask for another line. */
   isIncomplete(text: string): Promise<boolean>;
+  /** The text that stands for an incomplete command: the command itself, or a summary if it may hold a password. */
+  shownText(text: string): string;
   /** User actions, from here on. Each is stamped with the target's current time. */
   edit(input: string): void;
   submit(text: string): void;
@@ -62,6 +70,8 @@ export interface Shell {
 export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintsForAdded'> {
   /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
   readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
+  /** Says how many lines of a paste are not shown, because they may hold a password. */
+  readonly describeOmitted?: ((count: number) => string) | undefined;
   /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
   readonly isReal?: boolean;
   /** Delivers a file that a command created to the user. If omitted, files are discarded. */
@@ -91,6 +101,7 @@ export function createShell(
     offersGuidance = false,
     hintsForAdded,
     enrichHint = (hint) => hint,
+    describeOmitted = (count) => `+${count}`,
     isReal = false,
     save = () => {},
     scripts,
@@ -137,7 +148,8 @@ export function createShell(
     performing = false;
   };
 
-  const checkPlain = createSyntaxChecker((name) => scripts?.isShellCommand(name) === true);
+  const isShellCommand = (name: string): boolean => scripts?.isShellCommand(name) === true;
+  const checkPlain = createSyntaxChecker(isShellCommand);
   const check: SyntaxChecker = (text) => {
     const verdict = checkPlain(text);
     return verdict.is === 'complete' && scripts?.needsShell(text, state.env) === true ? { is: 'shell' } : verdict;
@@ -148,6 +160,15 @@ export function createShell(
     return verdict.is === 'shell' && scripts === undefined ? { is: 'complete' } : verdict;
   };
 
+  /** @param shell splits scripts too */
+  const readerOf = (shell?: ScriptShell): InputReader => ({
+    check: shell === undefined ? checkWithFallback : combineCheckers(check, shell.createPasteChecker(state.env)),
+    isShellCommand,
+    isPrompted: lacksPassword(state.env.ETCDCTL_USER, state.env.ETCDCTL_PASSWORD),
+    describeOmitted,
+  });
+  const shownText = (text: string): string => summaryOf(text, readerOf()) ?? text;
+
   const submissions = new WeakMap<QueuedInput, SubmittedInput>();
   /** The queue of a restored session counts as one paste. */
   const restoredSubmission: SubmittedInput = { hasSentRequest: false };
@@ -156,7 +177,7 @@ export function createShell(
   };
 
   const submit = (text: string): void => {
-    const entries = readEntriesAfter(state.queue, text, checkWithFallback);
+    const entries = readEntriesAfter(unansweredEntries(state), text, readerOf());
     addToSubmission(entries, { hasSentRequest: false });
     dispatch({ type: 'submit', text, entries, at: target.now() });
   };
@@ -185,8 +206,8 @@ export function createShell(
 
   const abandon = (text: string): void => {
     // Below a running command, an echo would read as its input.
-    if (state.running !== undefined) reportNotRun(queuedCommands([{ is: 'script', text }]));
-    else dispatch({ type: 'abandon', text, at: target.now() });
+    if (state.running !== undefined) reportNotRun(queuedCommands([{ is: 'script', text: shownText(text).replace(/\n$/, '') }]));
+    else dispatch({ type: 'abandon', text: shownText(text), at: target.now() });
     dispatch({ type: 'edit', input: '' });
   };
 
@@ -215,7 +236,7 @@ export function createShell(
       const count = commands.length;
       if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count, commands }, at: target.now() });
     };
-    const io = withLineHints(entry.text, state, {
+    const io = withLineHints(shownTextOf(entry), state, {
       stdout: (data, revision) => report({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
       stderr: (data) => report({ type: 'output', to: 'stderr', data, at: target.now() }),
       save: (name, data, path) => {
@@ -262,6 +283,10 @@ export function createShell(
       program = run(reportRejected(entry.refusal));
       return;
     }
+    if (entry.is === 'withheld') {
+      program = run(reportWithheld(entry.text));
+      return;
+    }
     const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasOptionsOrTraps() !== true;
     if (scripts === undefined || isPlain) {
       const compiled = compileLine(
@@ -274,13 +299,12 @@ export function createShell(
       return;
     }
     const withShell = (shell: ScriptShell): void => {
-      const entries =
-        entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.createPasteChecker(state.env))) : [entry];
+      const entries = entry.is === 'script' ? readEntries(entry.text, readerOf(shell)) : [entry];
       addToSubmission(entries, submission);
       const [first] = entries;
       if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
-      // Expanding also restores a line that `textWithoutPasswords` wrongly removed from the history.
-      else if (entries.length === 1 && first?.text === entry.text && entry.text === textWithoutPasswords(entry))
+      // Expanding also replaces a summary with the commands, now that they are known.
+      else if (entries.length === 1 && first?.text === entry.text && !holdsPassword(entry))
         program = script = shell.run(
           { text: entry.text, options, status: statusOf(state), setEnv, history, backgroundIo, onShellExit: leaveShell },
           withScriptedRequests(localTarget, submission, true),
@@ -324,14 +348,15 @@ export function createShell(
     isBusy: () => (state.running !== undefined && program?.waiting() === undefined) || scripts?.loaded()?.isBusy() === true,
     hasJobs: () => scripts?.loaded()?.hasJobs() === true,
     isIncomplete: async (text) => {
-      let entries = readEntries(text, checkWithFallback);
+      let entries = readEntriesAfter(unansweredEntries(state), text, readerOf());
       if (entries[0]?.is === 'script' && scripts !== undefined) {
         const shell = await scripts.load();
-        entries = readEntries(text, combineCheckers(check, shell.createPasteChecker(state.env)));
+        entries = readEntries(text, readerOf(shell));
       }
       const [first] = entries;
       return first?.is === 'refused' && first.refusal.isOpen;
     },
+    shownText,
     edit: (input) => dispatch({ type: 'edit', input }),
     submit,
     historyUp: () => dispatch({ type: 'historyUp' }),
@@ -365,6 +390,13 @@ function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): Synta
     const verdict = check(text);
     return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
+}
+
+/** The entries that may still ask for a password. A command that follows a stream, such as a watch, has logged in. */
+function unansweredEntries({ running, queue }: SessionState): readonly QueuedInput[] {
+  if (running === undefined || running.waiting?.for === 'stream') return queue;
+  // As a script, because it may have read some of its passwords.
+  return [{ is: 'script', text: running.line }, ...queue];
 }
 
 /** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */

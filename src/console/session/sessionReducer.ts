@@ -8,9 +8,8 @@ import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Hint, repetitionScopeOf } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import { addToHistory, expandInHistory, MAX_HISTORY } from './history.ts';
-import { textWithoutPasswords } from './queuedCommands.ts';
 import type { FinishedCommand, LineBase, RunningCommand, SessionLine, SessionState } from './sessionState.ts';
-import { type QueuedInput, skippedCommandsOf, splitLines } from './splitInput.ts';
+import { type QueuedInput, shownTextOf, skippedCommandsOf, splitLines } from './splitInput.ts';
 
 /** The oldest scrollback lines beyond this limit are dropped. */
 const MAX_LINES = 5000;
@@ -173,7 +172,7 @@ function withoutCommands(state: SessionState): SessionStep {
 }
 
 function submit(state: SessionState, { text, entries, at }: Extract<SessionAction, { type: 'submit' }>): SessionStep {
-  if (wantsInput(state)) return sendInput({ ...state, input: '' }, splitLines(text), at);
+  if (wantsInput(state)) return sendInput({ ...state, input: '' }, text, text, at);
   const history = addToHistory(state.history, entries);
   const next = { ...state, input: '', history, historyAt: undefined, draft: '', queue: [...state.queue, ...entries] };
   return next.running === undefined ? runNext(next, at) : withoutCommands(next);
@@ -188,12 +187,13 @@ function expandScript(state: SessionState, entries: readonly QueuedInput[], at: 
   return runNext({ ...state, running: undefined, nextCommand: running.command, lines, history, queue }, at);
 }
 
-/** Sends lines to the running command's standard input. */
-function sendInput(state: SessionState, lines: readonly string[], at: number): SessionStep {
-  let next = state;
+/** Sends a text to the running command's standard input. @param echo undefined for a password */
+function sendInput(state: SessionState, text: string, echo: string | undefined, at: number): SessionStep {
   // Like a terminal with echo off, show neither the password nor its newline.
-  if (!wantsSecret(state)) for (const line of lines) next = addLine(next, (base) => ({ ...base, kind: 'echo', text: line }), at);
-  return { state: next, commands: [{ type: 'input', data: utf8Encode(lines.map((line) => `${line}\n`).join('')) }] };
+  const echoed = echo === undefined || wantsSecret(state) ? [] : splitLines(echo);
+  let next = state;
+  for (const line of echoed) next = addLine(next, (base) => ({ ...base, kind: 'echo', text: line }), at);
+  return { state: next, commands: [{ type: 'input', data: utf8Encode(`${splitLines(text).join('\n')}\n`) }] };
 }
 
 /** Feeds the next queued line to a command that is reading, and removes that line from the history. */
@@ -203,12 +203,10 @@ function feedQueuedInput(state: SessionState, at: number): SessionStep {
   // Never consume a command as a password; prompt the user instead.
   if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
     return withoutCommands(state);
-  const historyIndex = entry.is === 'input' ? -1 : state.history.lastIndexOf(textWithoutPasswords(entry));
-  return sendInput(
-    { ...state, queue, history: state.history.filter((_, index) => index !== historyIndex) },
-    splitLines(entry.text),
-    at,
-  );
+  const shown = shownTextOf(entry);
+  const historyIndex = entry.is === 'input' ? -1 : state.history.lastIndexOf(shown);
+  const history = state.history.filter((_, index) => index !== historyIndex);
+  return sendInput({ ...state, queue, history }, entry.text, entry.is === 'input' && entry.isSecret ? undefined : shown, at);
 }
 
 /** Takes entries from the queue until one starts running. Blank lines only echo a prompt; unread passwords are dropped. */
@@ -219,7 +217,7 @@ function runNext(state: SessionState, at: number): SessionStep {
       next = { ...next, queue };
       continue;
     }
-    const line = entry.text;
+    const line = shownTextOf(entry);
     if (line.trim() === 'clear') {
       next = { ...next, queue, lines: [] };
       continue;

@@ -1,15 +1,20 @@
-/** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
+/**
+ * Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. It also
+ * decides, once, which lines are passwords and which text stands for each entry.
+ */
 
+import { isProgram } from '../commands/builtInPrograms.ts';
 import { isAbandonedLine } from '../parse/abandonedLine.ts';
 import { needsShell, needsShellEcho, placeholdersIn } from '../parse/detectExpansions.ts';
-import { releaseStepOf } from '../parse/etcdRelease.ts';
+import { releaseStepOf, serverArgumentsOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { bypassesShell, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { entityIn } from '../parse/lookalikeCharacters.ts';
 import { encodeNewlines } from '../parse/newlineSymbol.ts';
 import { isEtcdctl, stripWrappers } from '../parse/normalizeInvocation.ts';
+import { guessPasswords, mayHoldPassword, mayPrompt } from '../parse/passwords.ts';
 import { pastedInputOf } from '../parse/pastedInput.ts';
-import { commandsAmong, countOutputLines } from '../parse/pastedOutput.ts';
+import { commandsAmong, countOutputLines, looksLikeCommand } from '../parse/pastedOutput.ts';
 import {
   beginsSession,
   type PromptedLine,
@@ -43,10 +48,41 @@ export type QueuedInput =
     }
   /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
   | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean }
-  /** A whole paste that needs the shell's parser. */
-  | { readonly is: 'script'; readonly text: string }
+  /** A whole paste that needs the shell's parser. It has a `summary` if it may hold a password. */
+  | { readonly is: 'script'; readonly text: string; readonly summary?: string | undefined }
   /** A whole paste that is rejected, so none of it runs. */
-  | { readonly is: 'refused'; readonly text: string; readonly refusal: RejectedInput };
+  | { readonly is: 'refused'; readonly text: string; readonly summary?: string | undefined; readonly refusal: RejectedInput }
+  /** The summary of a paste, which is all that a stored session has of it. It cannot run. */
+  | { readonly is: 'withheld'; readonly text: string };
+
+/** What a session knows when it reads a text. */
+export interface InputReader {
+  readonly check: SyntaxChecker;
+  readonly isShellCommand: (name: string) => boolean;
+  /** The session's variables name a user without a password, so every command prompts for it. */
+  readonly isPrompted: boolean;
+  /** Says how many lines a summary leaves out. */
+  readonly describeOmitted: (count: number) => string;
+}
+
+/** The text that stands for an entry in the echo, the history, hints and stored runs. It is empty for a password. */
+export function shownTextOf(entry: QueuedInput): string {
+  if (entry.is === 'input') return entry.isSecret ? '' : entry.text;
+  return ('summary' in entry ? entry.summary : undefined) ?? entry.text;
+}
+
+/** Whether an entry is a password, or may hold one. */
+export function holdsPassword(entry: QueuedInput): boolean {
+  return shownTextOf(entry) !== entry.text;
+}
+
+/** The first line of a text that was never parsed, with a comment that counts the others. Undefined: it holds no password. */
+export function summaryOf(text: string, { isPrompted, describeOmitted }: InputReader): string | undefined {
+  const lines = splitLines(text.trim());
+  if (!mayHoldPassword(lines, isPrompted)) return undefined;
+  const [first = '', ...others] = lines;
+  return `${first.replace(/\\$/, '').trimEnd()} # ${describeOmitted(others.length)}`;
+}
 
 /** The reason a paste is rejected. */
 export interface RejectedInput {
@@ -84,48 +120,86 @@ export type SyntaxChecker = (text: string) => SyntaxVerdict;
 /**
  * Splits a text into entries. If any part needs the shell, the whole text is one script; if any part is invalid, all is rejected.
  */
-export function readEntries(text: string, check: SyntaxChecker): readonly QueuedInput[] {
+export function readEntries(text: string, reader: InputReader): readonly QueuedInput[] {
   const lines = withoutFences(splitLines(text));
   const entries: QueuedInput[] = [];
   let isUnread = false;
   let isWindows = false;
+  /** The commands so far whose prompts cannot be counted. A function or a script file prompts in a later command. */
+  let uncounted = '';
   for (let at = 0; at < lines.length; ) {
     const line = lines[at] ?? '';
     // A selection often begins after the first prompt.
     const screen = at === 0 || beginsSession(line) ? parsePastedSession(lines.slice(at)) : undefined;
     if (screen !== undefined) {
-      const session = readSession(lines.slice(at), screen, check);
-      if ('failure' in session) return [rejectPaste(text, session.failure, at + session.line, at > 0 || screen.length > 1)];
+      const session = readSession(lines.slice(at), screen, reader);
+      if ('failure' in session) return [rejectPaste(text, reader, session.failure, at + session.line, at > 0 || screen.length > 1)];
       return [...entries, ...session];
     }
     isWindows ||= isWindowsLine(line);
-    const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
-    if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
+    const taken = takeCommand(lines, at, reader.check, { isCopied: false, isWindows });
+    if ('verdict' in taken) return [rejectPaste(text, reader, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
     const [command, ...read] = taken.entries;
     if (command !== undefined) entries.push(isUnread && command.is === 'command' ? { ...command, isUnread } : command, ...read);
     isUnread = taken.isShort;
     at = taken.next;
+    if (command === undefined || read.length > 0 || taken.isShort) continue;
+    if (uncounted !== '' || mayPrompt(command.text)) uncounted += `${command.text}\n`;
+    const isPrompted = uncounted !== '' || reader.isPrompted;
+    const passwords = isPrompted ? passwordsAmong(lines.slice(taken.end), uncounted, reader) : [];
+    entries.push(...passwords.map(toPasswordEntry));
+    at = Math.max(at, taken.end + passwords.length);
   }
   return entries;
+}
+
+/** Like {@link readEntries}, but first takes the passwords that are typed ahead for the last command of `earlier`. */
+export function readEntriesAfter(earlier: readonly QueuedInput[], text: string, reader: InputReader): readonly QueuedInput[] {
+  const commandIndex = earlier.findLastIndex((entry) => entry.is !== 'input');
+  const command = earlier[commandIndex];
+  if (command === undefined) return readEntries(text, reader);
+  const earlierInput = earlier.slice(commandIndex + 1).map((entry) => entry.text);
+  const lines = splitLines(text);
+  const below = [...earlierInput, ...lines];
+  const counted = command.is === 'command' ? pastedInputOf(command.text, () => below) : undefined;
+  const isCounted = counted !== undefined && (counted.count > 0 || counted.isShort === true);
+  const isPrompted = reader.isPrompted || mayPrompt(command.text);
+  const guessed = isPrompted ? passwordsAmong(below, command.text, reader) : [];
+  const passwords = (isCounted ? counted.passwords : guessed).slice(earlierInput.length);
+  const rest = passwords.length === 0 ? text : lines.slice(passwords.length).join('\n');
+  return [...passwords.map(toPasswordEntry), ...(passwords.length === lines.length ? [] : readEntries(rest, reader))];
+}
+
+function passwordsAmong(lines: readonly string[], above: string, { isShellCommand }: InputReader): readonly string[] {
+  return guessPasswords(
+    lines,
+    above,
+    (line, name) => looksLikeCommand(line) || isShellCommand(name) || isProgram(name) || serverArgumentsOf([name]) !== undefined,
+  );
+}
+
+function toPasswordEntry(text: string): QueuedInput {
+  return { is: 'input', text, isSecret: true };
 }
 
 /** Only the commands at a prompt run. Any other may be output, such as a value or the text of a script, so it is only offered. */
 function readSession(
   lines: readonly string[],
   screen: readonly PromptedLine[],
-  check: SyntaxChecker,
+  reader: InputReader,
 ): readonly QueuedInput[] | { readonly failure: ParseFailure; readonly line: number } {
   const entries: QueuedInput[] = [];
   const aboveFirstPrompt = lines.slice(0, (screen[0]?.line ?? 1) - 1);
   const outputs: (readonly string[])[] = [aboveFirstPrompt];
   for (const { text, below, line, isWindowsPrompt } of screen) {
     const block = [text, ...below];
-    const taken = takeCommand(block, 0, check, { isCopied: true, isWindows: isWindowsPrompt || isWindowsLine(text) });
+    const taken = takeCommand(block, 0, reader.check, { isCopied: true, isWindows: isWindowsPrompt || isWindowsLine(text) });
     if ('verdict' in taken) return { failure: taken, line };
     entries.push(...taken.entries);
     outputs.push(block.slice(taken.next));
   }
-  const skipped = outputs.flatMap((output) => commandsAmong(output.map(withoutPrompt)));
+  const commands = outputs.flatMap((output) => commandsAmong(output.map(withoutPrompt)));
+  const skipped = commands.map((command) => summaryOf(command, reader) ?? command);
   return skipped.length === 0 ? entries : withSkipped(entries, skipped);
 }
 
@@ -140,6 +214,8 @@ function withSkipped(entries: readonly QueuedInput[], skipped: readonly string[]
 interface ParsedCommand {
   readonly entries: readonly QueuedInput[];
   /** Index of the first line after the command and its input. */
+  readonly end: number;
+  /** The same after its pasted output. */
   readonly next: number;
   /** The command expects more input than was pasted, but the next line is a command. */
   readonly isShort: boolean;
@@ -183,15 +259,20 @@ function takeCommand(
   }
   if (isCopied && isAbandonedLine(text)) {
     const comment: QueuedInput = { is: 'command', text: `# ${encodeNewlines(text)}`, isUnread: true };
-    return { entries: [comment], next, isShort: false };
+    return { entries: [comment], end: next, next, isShort: false };
   }
   if (verdict.is !== 'complete') return { verdict, next };
-  const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
+  const { lines: read, count, passwords, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
   const command: QueuedInput = { is: 'command', text, isUnread: isCopied };
-  if (isCopied && !isDistinguishable) return { entries: [command], next, isShort };
+  if (isCopied && !isDistinguishable) return { entries: [command], end: next, next, isShort };
   next += count;
   return {
-    entries: [command, ...read.map((line): QueuedInput => ({ is: 'input', text: line, isSecret }))],
+    entries: [
+      command,
+      ...passwords.map(toPasswordEntry),
+      ...read.map((line): QueuedInput => ({ is: 'input', text: line, isSecret: false })),
+    ],
+    end: next,
     next: next + (isCopied ? 0 : countOutputLines(text, lines.slice(next))),
     isShort,
   };
@@ -213,11 +294,17 @@ function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean):
   return syntaxError(message, isHostProgram(found) ? hintForProgram([found]) : { code: 'powerShell', found });
 }
 
-function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): QueuedInput {
-  if (verdict.is === 'shell') return { is: 'script', text };
+function rejectPaste(text: string, reader: InputReader, { verdict }: ParseFailure, line: number, isPart: boolean): QueuedInput {
+  const summary = summaryOf(text, reader);
+  if (verdict.is === 'shell') return { is: 'script', text, summary };
   const { fault } = verdict;
   const isOpen = verdict.is === 'open';
-  return { is: 'refused', text, refusal: { fault, isOpen, line: fault.code === 'shell' ? line + fault.line - 1 : line, isPart } };
+  return {
+    is: 'refused',
+    text,
+    summary,
+    refusal: { fault, isOpen, line: fault.code === 'shell' ? line + fault.line - 1 : line, isPart },
+  };
 }
 
 /** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */

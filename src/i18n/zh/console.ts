@@ -61,6 +61,7 @@ export const console: typeof english = {
     `${line}${next === undefined ? '' : `，然后 ${next}`}${more.length === 0 ? '' : `，还有 ${more.length} 行`}`,
   pausedPlaceholder: '此客户端已暂停，可在它的菜单中恢复。',
   running: (line) => `运行中：${line}`,
+  omittedLines: (count) => `另有 ${count} 行已隐藏（可能含密码）`,
   passwordInput: '请输入密码（不回显）。',
   readingInput: '正在读取标准输入，Ctrl-D 结束，Ctrl-C 取消。',
   continuation: '命令未完，请继续输入。',

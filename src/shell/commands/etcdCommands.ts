@@ -90,7 +90,8 @@ export function startConsoleProgram(
     io,
   );
   const initialInput = isPiped ? { data: stdin, isClosed: true } : host.takeTyped();
-  program.write(initialInput.data);
+  // Each line that the program reads makes the session send the next pasted one, which the host still buffers.
+  for (let data = initialInput.data; data !== ''; data = isPiped ? '' : host.takeTyped().data) program.write(data);
   if (initialInput.isClosed) program.closeInput();
   return { program, exit: exit.then(async (programExit) => Promise.all(fileWrites).then(() => programExit)) };
 }

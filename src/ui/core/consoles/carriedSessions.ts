@@ -1,13 +1,16 @@
 /** Continues console sessions in another run. Files stay if a restore or `etcd` has started that run; stored sessions lose them. */
 import {
   createSession,
+  holdsPassword,
   queuedCommands,
+  queueWithoutPasswords,
   requeueRunningCommand,
   type Scripts,
   type SessionLine,
   type SessionState,
   type SharedFiles,
   stepSession,
+  wantsSecret,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -52,6 +55,20 @@ export function discardQueue(session: SessionState, at: number): SessionState {
   const emptied = { ...session, queue: [] };
   if (commands.length === 0) return emptied;
   return stepSession(emptied, { type: 'hint', hint: { code: 'notRun', commands }, isBackground: true, at }).state;
+}
+
+/** Autosave compares tabs by identity, so each tab has one copy. */
+const copiesWithoutPasswords = new WeakMap<ConsoleTab, ConsoleTab>();
+
+/** The session as it may be stored: without a half-typed password, and without those in its queue. */
+export function withoutPasswords(tab: ConsoleTab): ConsoleTab {
+  const { session } = tab;
+  if (!wantsSecret(session) && !session.queue.some(holdsPassword)) return tab;
+  const input = wantsSecret(session) ? '' : session.input;
+  const queue = queueWithoutPasswords(session.queue);
+  const copy = copiesWithoutPasswords.get(tab) ?? { ...tab, session: { ...session, input, queue } };
+  copiesWithoutPasswords.set(tab, copy);
+  return copy;
 }
 
 /** A line's time and revision would refer to the wrong run. */

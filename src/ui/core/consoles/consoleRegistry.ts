@@ -5,12 +5,13 @@ import { describeHelp, type Language, type Messages } from '../../../i18n/index.
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { download } from '../files/downloadFile.ts';
 import { type FaultPrompt, loadFaultCommand } from '../run/faultCommand.ts';
+import { withoutPasswords } from './carriedSessions.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 
 export interface ConsoleRegistry {
   /** Always returns the same store for a run. */
   storeFor(run: Run): ConsoleStore;
-  /** Undefined: the run has no store yet. */
+  /** The sessions as they may be stored, without passwords. Undefined: the run has no store yet. */
   sessionsOf(run: Run): Omit<Sessions, 'open'> | undefined;
   /** Sets the language of `--help` and of notices. */
   setMessages(messages: Messages, language: Language): void;
@@ -45,6 +46,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
         ...options,
         helpText: (key) => describeHelp(messages, key),
         shellResetText: () => messages.console.shellReset,
+        describeOmitted: (count) => messages.console.omittedLines(count),
         loadFaults: (manual) =>
           loadFaultCommand(run, () => ({
             messages,
@@ -66,7 +68,10 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
   }
   return {
     storeFor,
-    sessionsOf: (run) => consoles.get(run)?.getState(),
+    sessionsOf(run) {
+      const state = consoles.get(run)?.getState();
+      return state && { ...state, tabs: state.tabs.map(withoutPasswords) };
+    },
     setMessages(nextMessages, nextLanguage) {
       messages = nextMessages;
       language = nextLanguage;

@@ -64,6 +64,8 @@ export interface ConsoleOptions {
   readonly helpText: (key: HelpKey) => string;
   /** The notice for a restored session whose shell has lost its files and functions, in the current language. */
   readonly shellResetText: () => string;
+  /** See {@link ShellOptions}; in the current language. */
+  readonly describeOmitted?: (count: number) => string;
   /** Downloads a file that a command wrote. `data` has one byte per character. */
   readonly save: (name: string, data: string) => void;
   /** For `etcdutl`; see {@link ShellOptions}. */
@@ -173,6 +175,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           save: options.save,
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
+          describeOmitted: options.describeOmitted,
           offerRestore: manual === undefined ? options.offerRestore : undefined,
           hintsForAdded: (name, peerUrls) => memberAddHints(run.frame(), run.pendingActions(), name, peerUrls),
           startMember: options.startMember && ((start) => options.startMember?.(start, get(), client)),
@@ -287,8 +290,12 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       },
       moveQueue: (client) => {
         const queue = tabOf(client)?.session.queue ?? [];
-        // Input at the head of the queue belongs to the running command, and may be a password.
-        const lines = queue.filter((entry, at) => at > 0 || entry.is !== 'input' || !entry.isSecret).map(({ text }) => text);
+        // Passwords at the head of the queue belong to the running command.
+        const start = queue.findIndex((entry) => entry.is !== 'input' || !entry.isSecret);
+        if (start < 0) return;
+        const lines = queue.slice(start).flatMap((entry) => (entry.is === 'withheld' ? [] : entry.text));
+        const withheld = queue.flatMap((entry) => (entry.is === 'withheld' ? entry.text : []));
+        shells.get(client)?.reportNotRun(withheld);
         shells.get(client)?.clearQueue();
         get().activate(client);
         if (options.canSplit()) get().activateOtherPane();

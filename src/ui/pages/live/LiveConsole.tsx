@@ -189,6 +189,7 @@ function useShell(live: LiveCluster, messages: Messages): { shell: MultilineShel
       live.connection.getState().info?.endpoints ?? [],
       {
         helpTexts: (key: HelpKey) => describeHelp(latestMessages.current, key),
+        describeOmitted: (count) => latestMessages.current.console.omittedLines(count),
         save: download,
         scripts: createScripts(),
         timestampOf: (at) => new Date(at / 1_000).toISOString().replace('Z', `${String(at % 1_000).padStart(3, '0')}Z`),

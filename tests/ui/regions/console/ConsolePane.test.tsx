@@ -176,6 +176,14 @@ it('never shows a pasted password that is queued', { tags: 'long' }, async () =>
   expect(input().placeholder).toBe(ENGLISH.chrome.onPlay(ENGLISH.console.commandList(['put a 1', 'user add alice'])));
 });
 
+it('neither stores a queued password nor shows that of an incomplete paste', { tags: 'long' }, async () => {
+  await enter('watch a');
+  await paste('etcdctl user add bob && echo ok\nhunter2\nhunter2\n');
+  await paste('user add alice\nhunter2\nhunter2\nput a "b');
+  expect(queued()).toEqual([`n1 $ etcdctl user add bob && echo ok # ${ENGLISH.console.omittedLines(2)}`]);
+  expect(page.innerHTML + JSON.stringify(app.sessions(run))).not.toContain('hunter2');
+});
+
 it('gives a command one status and one Why?, once it has waited for long', { tags: 'long' }, async () => {
   const { running, waiting, elapsedOfTimeout } = ENGLISH.console;
   const whyCount = () => page.querySelectorAll('[data-why]').length;
