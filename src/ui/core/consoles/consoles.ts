@@ -48,7 +48,7 @@ import {
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { initialMembers, memberOfNamedClient } from './namedClients.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
-import { arrangeSides, reusableSession, submitTyped } from './sideConsoles.ts';
+import { arrangeSides, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
@@ -204,7 +204,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         onPendingLines: (begun) => change(client, { begun }),
       });
       const interrupt = () => {
-        if (isWritable()) input.interrupt();
+        const meant = isWritable() ? sessionToInterrupt(get(), client, options.isOpen() && options.canSplit()) : client;
+        if (meant !== client) {
+          get().activate(meant);
+          shells.get(meant)?.interrupt();
+        } else if (isWritable()) input.interrupt();
         else if (input.state().input !== '' || commandAt(input.state(), run.playhead() + 1) === undefined) input.edit('');
         else options.runInNewBranch((consoles) => consoles.shell(client)?.interrupt());
       };

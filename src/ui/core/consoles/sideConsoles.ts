@@ -6,7 +6,7 @@ import { wantsInput } from '../../../console/index.ts';
 import type { Frame, Island } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { awaitsElection, endpointOn, isFirstSideRight, opposingSides, sideOf } from '../run/partitionSides.ts';
-import { isBlocked, isIdle, singlePane, withSecondPane } from './consolePanes.ts';
+import { isBlocked, isIdle, singlePane } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab } from './consoleState.ts';
 
 /** Virtual µs between two checks for a leader. */
@@ -33,7 +33,10 @@ export function reusableSession({ tabs, active }: Consoles, side: Island, taken?
   return idle.find(({ member }) => member === endpointOn(side)) ?? idle[0];
 }
 
-/** Orders the two sessions as on the stage, and activates an idle one. If only one is visible, it prefers a waiting command. */
+/**
+ * Orders the two sessions as on the stage, and activates an idle one. If only one is visible, it prefers a waiting command. Each
+ * other session joins the pane of its member's side.
+ */
 export function arrangeSides(
   frame: Frame,
   tabs: readonly ConsoleTab[],
@@ -42,10 +45,27 @@ export function arrangeSides(
 ): Pick<Consoles, 'sides' | 'panes' | 'active'> {
   const [first, second] = sides;
   const [left, right] = isFirstSideRight(frame) ? [second, first] : [first, second];
-  const panes = withSecondPane(singlePane(tabs, left), right);
+  const rightMember = tabs.find(({ client }) => client === right)?.member ?? 0;
+  const rightMembers = sideOf(frame, rightMember)?.members ?? [];
+  const isRight = ({ client, member }: ConsoleTab) => client === right || (client !== left && rightMembers.includes(member));
+  const leftTabs = tabs.filter((tab) => !isRight(tab));
+  const panes = [...singlePane(leftTabs, left), ...singlePane(tabs.filter(isRight), right)];
   const preferred = tabs.filter((tab) => (showsBothSides ? isIdle(tab) : !isIdle(tab)));
   const active = sides.find((client) => preferred.some((tab) => tab.client === client)) ?? first;
   return { sides, panes, active };
+}
+
+/**
+ * The session that Ctrl-C is meant for. The page moves the input away from a command that waits on one side, so Ctrl-C at the other
+ * side's empty prompt goes back to that command, if it is in view.
+ */
+export function sessionToInterrupt({ sides, tabs, panes }: Consoles, client: number, showsBothSides: boolean): number {
+  const own = tabs.find((tab) => tab.client === client);
+  const isEmpty = own !== undefined && isIdle(own) && own.session.input === '' && own.begun === '';
+  if (!showsBothSides || !isEmpty || !sides.includes(client)) return client;
+  const other = tabs.find((tab) => tab !== own && sides.includes(tab.client));
+  const isWaiting = other !== undefined && !isIdle(other) && !isBlocked(other);
+  return isWaiting && panes.some(({ shown }) => shown === other.client) ? other.client : client;
 }
 
 /** Submits a line that the user has entered. @param showsBothSides if not, the write's own session stays in view */

@@ -207,3 +207,28 @@ test.each([
   expect(sides[1] === busy).toBe(isKept);
   expect(active).toBe(sides[0]);
 });
+
+test('Ctrl-C interrupts the put that has handed the input to the other side, unless a line is being typed there', async () => {
+  const { play, store, active, enter } = partitioned(5, 1);
+  store.getState().openSides();
+  await enter('put color blue');
+  const [writer = 0, other = 0] = store.getState().sides;
+  store.getState().shell(other)?.edit('put');
+  store.getState().shell(other)?.interrupt();
+  expect(store.getState().shell(writer)?.state().running).toBeDefined();
+  play(1);
+  store.getState().shell(other)?.interrupt();
+  expect(active()).toMatchObject({ client: writer, session: { finished: [{ exit: { signal: 'SIGINT' } }] } });
+});
+
+test.each([1, 2, 3, 4, 5])('Both sides keeps a watch on n%i in the pane of its side', (member) => {
+  const { run, play, store, enter } = partitioned(5, 1);
+  const watcher = store.getState().active;
+  store.getState().setMember(watcher, member);
+  void enter('watch name');
+  play(1);
+  store.getState().openSides();
+  const { tabs, panes } = store.getState();
+  const shown = panes.find(({ clients }) => clients.includes(watcher))?.shown;
+  expect(sideOf(run.frame(), member)?.members).toContain(tabs.find(({ client }) => client === shown)?.member);
+});
