@@ -261,11 +261,9 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   const isUnread = hint.unreached !== undefined || ['stopped', 'paused', 'removed'].includes(diagnosis?.obstacle?.type ?? '');
   const isStatedByCause = diagnosis?.obstacle?.type === 'election' && diagnosis.obstacle.isChange;
   const isWrite = request === 'put' || request === 'deleteRange';
-  const statesLoss = !isShort && hint.unreached === undefined && diagnosis?.request?.type === 'lost';
-  const fate =
-    isWrite && !statesLoss
-      ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint)
-      : '';
+  const fate = isWrite
+    ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint)
+    : '';
   // A low console shows only the first lines of a hint, so a certain loss comes before its cause.
   const [first, last] = outcome === 'lost' ? [fate, ''] : ['', fate];
   return joinSentences(

@@ -29,8 +29,13 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
   // `endpoint health` asks several members at once.
   const isTried = ({ typed, member }: CallFrame) => typed === undefined || tried.some(({ ordinal }) => ordinal === member);
+  // Another job of the client may have made a later call.
+  const failedCalls = 'failedCalls' in hint ? hint.failedCalls : undefined;
+  const isOwn = (each: CallFrame) => each.client === client && (failedCalls?.includes(each.id) ?? true);
+  const lastFailed = frame.failedCalls?.[client];
   const call =
-    frame.calls.findLast((each) => each.client === client && each.kind !== 'watch' && isTried(each)) ?? frame.failedCalls?.[client];
+    frame.calls.findLast((each) => isOwn(each) && each.kind !== 'watch' && isTried(each)) ??
+    (lastFailed !== undefined && isOwn(lastFailed) ? lastFailed : undefined);
   const addresses = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
   const failure = (request: string, failedCall: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.

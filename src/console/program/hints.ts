@@ -206,9 +206,9 @@ export type Hint =
   /** A watch was cancelled, because revisions that it had yet to receive have been compacted. */
   | { readonly code: 'watchCompacted' }
   /** The requested revision has been compacted. */
-  | { readonly code: 'compacted'; readonly revision: number | undefined; readonly result?: CommandResult }
+  | ({ readonly code: 'compacted'; readonly revision: number | undefined; readonly result?: CommandResult } & FailedCalls)
   /** The requested revision does not exist yet. */
-  | { readonly code: 'futureRevision'; readonly revision: number | undefined; readonly result?: CommandResult }
+  | ({ readonly code: 'futureRevision'; readonly revision: number | undefined; readonly result?: CommandResult } & FailedCalls)
   /** The watch ended because its member has had no leader for too long. */
   | ({ readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[] } & Failure)
   /** `move-leader` got no endpoint of the leader. `leader` is undefined if it is unknown. */
@@ -223,8 +223,20 @@ export type Hint =
       readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
     } & Failure);
 
+interface FailedCalls {
+  /** The IDs of the latest calls that have failed in the program that gave the hint. Its client may have other calls. */
+  readonly failedCalls?: readonly number[];
+}
+
+/** Adds a program's failed calls to the hint of a failed request. */
+export function withFailedCalls(hint: Hint, failedCalls: readonly number[]): Hint {
+  const isOfCall =
+    hint.code === 'deadline' || hint.code === 'refused' || hint.code === 'compacted' || hint.code === 'futureRevision';
+  return isOfCall && failedCalls.length > 0 ? { ...hint, failedCalls } : hint;
+}
+
 /** The fields that `diagnoseHint` adds to the hint of a failed request. */
-export interface Failure {
+export interface Failure extends FailedCalls {
   /** Why the client could ask no member. `members` lists the valid addresses. */
   readonly unreached?:
     | { readonly type: 'unknownAddress'; readonly address: string; readonly members: readonly string[] }

@@ -22,8 +22,13 @@ export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
+import { withFailedCalls } from './hints.ts';
+
 /** etcdctl exits with -1 when a password prompt is interrupted (github.com/bgentry/speakeasy). */
 const PASSWORD_INTERRUPT_EXIT: ExitCode = 255;
+
+/** `endpoint health` can fail at each of nine members before it gives a hint. */
+const MAX_FAILED_CALLS = 9;
 
 /** Mutable interpreter state. It is outside the simulation and is never checkpointed. */
 class Runner implements RunningProgram {
@@ -38,6 +43,8 @@ class Runner implements RunningProgram {
   readonly #calls = new Map<CallNumber, { readonly handle: TargetHandle; readonly waiting: Waiting }>();
   /** Stream events and call outcomes that arrived while the program was not in `receive`, in order. */
   readonly #events: Extract<Reply, { type: 'event' | 'answer' }>[] = [];
+  /** IDs, oldest first. */
+  #failedCalls: readonly number[] = [];
   #input: Bytes = '';
   #inputClosed = false;
   /** The pending call or sleep, or the timeout of a pending `receive`. */
@@ -146,7 +153,7 @@ class Runner implements RunningProgram {
         this.advance({ type: 'done' });
         return;
       case 'hint':
-        this.#io.hint(effect.hint);
+        this.#io.hint(withFailedCalls(effect.hint, this.#failedCalls));
         this.advance({ type: 'done' });
         return;
       case 'save':
@@ -280,7 +287,14 @@ class Runner implements RunningProgram {
     const { connection, request, timeout } = effect;
     const { token, login, once, command } = connection;
     const call = { endpoints: dialEndpoints(connection), request, timeout, token, login, once, command };
-    return this.#target.request(call, onReply, (failed) => this.#log(connection, request.type, failed));
+    let id: number | undefined;
+    const onOutcome = (outcome: CallOutcome): void => {
+      if (!outcome.ok && id !== undefined) this.#failedCalls = [...this.#failedCalls, id].slice(-MAX_FAILED_CALLS);
+      onReply(outcome);
+    };
+    const handle = this.#target.request(call, onOutcome, (failed) => this.#log(connection, request.type, failed));
+    id = handle.id;
+    return handle;
   }
 
   #log(connection: Connection, request: ApiRequest['type'], failed: RetryWarning): void {

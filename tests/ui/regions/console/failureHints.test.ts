@@ -1,5 +1,5 @@
 /** Hints for failed requests state the outcome of a write, using the frame at the playhead. Most frames are built by hand. */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Hint } from '../../../../src/console/index.ts';
 import { diagnoseHint, isUnknownOutcomeHint, settledIndexOf, withSettledIndex } from '../../../../src/console/index.ts';
 import { ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
@@ -118,10 +118,24 @@ it.each(['stop 3,4,5', 'isolate 1'])('says once that a change of members is a wr
   expect(hints.join().match(/is a write/g)).toHaveLength(1);
 });
 
-it('says once that a write is lost, while a background job still waits for it', async () => {
-  const { run, type } = openCluster(5);
+it('describes the call that failed, and not that of a later job, which still waits', { tags: 'long' }, async () => {
+  const { type, consoles, run } = openCluster(5);
+  const shell = consoles.getState().shell(1);
+  // This loads the shell.
+  await shell?.isIncomplete('true | true');
   await type('fault split 1,3');
-  await type('put a 1', 3);
-  const hint = diagnoseHint(run.frame(), { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5e6 }, undefined, 1);
-  expect(format(hint).match(/write (?:is|was) lost/g)).toHaveLength(1);
+  for (const job of ['etcdctl put a 1 &', 'etcdctl put b 1 &']) {
+    shell?.submit(job);
+    await vi.waitFor(() => expect(shell?.isBusy()).toBe(false));
+    await run.advanceTo(run.live() + 3_000_000);
+  }
+  const hints = shell?.state().lines.flatMap((line) => (line.kind === 'hint' ? line.hint : [])) ?? [];
+  expect(run.frame().calls.at(-1)).toMatchObject({ key: 'b', state: 'open' });
+  expect(hints).toMatchObject([{ code: 'deadline', outcome: 'lost' }]);
+  expect(
+    hints
+      .map((hint) => format(hint))
+      .join()
+      .match(/write (?:is|was) lost/g),
+  ).toHaveLength(1);
 });
