@@ -108,7 +108,9 @@ test('a command that asks the endpoints in turn has one result and one mark', as
 
 test('a change of leader or members names the member, and the new majority', async () => {
   const { run, type, wait, idOf, hints } = openConsole();
-  expect(await type('member list')).toBe('n1 listed 3 members, running or not. A majority is 2 of 3.');
+  expect(await type('member list')).toBe(
+    'n1 listed 3 members, running or not. A majority is 2 of 3. In the list, false means “not a learner”.',
+  );
   expect(await type(`move-leader ${idOf('n1')}`)).toMatch(/^The leader did not change/);
   expect(await type(`move-leader ${idOf('n1')} --endpoints=n1:2379,n3:2379,n2:2379`)).toBe('n1 became the leader.');
   expect(await type(`member remove ${idOf('n2')}`)).toBe('n2 was removed, which made the majority 2 of 2.');

@@ -105,7 +105,8 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   if (request === 'memberList') {
     const members = plural(voters + learners, 'member');
     const rule = voters === 1 ? 'A single voter is a majority by itself' : `A majority is ${majority}`;
-    return [members, `${member} listed ${members}, running or not.`, `${rule}. ${note}`];
+    const legend = learners > 0 ? 'false means “not a learner”, and a learner has no vote.' : 'false means “not a learner”.';
+    return [members, `${member} listed ${members}, running or not.`, `${rule}. In the list, ${legend}`];
   }
   if (isLearner) return ['added', `${name} was added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
   const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';

@@ -63,7 +63,7 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
   if (request === 'memberList') {
     const members = `${voters + learners} 个节点`;
     const rule = voters === 1 ? '只有 1 个投票节点，它自己就构成多数派' : `${majority}即构成多数派`;
-    return [members, `${member} 列出了 ${members}（未运行的也算）。`, `${rule}。${note}`];
+    return [members, `${member} 列出了 ${members}（未运行的也算）。`, `${rule}。列表中的 false 表示“不是 Learner”。${note}`];
   }
   if (isLearner) return ['已添加', `${name}已添加为 Learner，没有投票权。`, `多数派仍需 ${majority}。${note}`];
   const verb = request === 'memberAdd' ? '已添加' : request === 'memberRemove' ? '已移除' : '已获得投票权';
