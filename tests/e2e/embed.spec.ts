@@ -108,3 +108,10 @@ test('the console beside the cluster has room for the way back to live', async (
   await expect(pane.getByRole('button', { name: 'Back to live' })).toBeInViewport({ ratio: 1 });
   await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 });
+
+test('Put a key works without a console', async ({ page }) => {
+  await openUnseeded(page, './?embed=statement,stage,store&seed=1&language=en');
+  await page.getByRole('button', { name: 'Put a key' }).first().click();
+  await expect.poll(() => inPage(page, (run) => run.state().waiting)).toMatchObject([{ type: 'call', request: { type: 'put' } }]);
+  await expect(page.locator('[data-region="prompt"]')).toHaveCount(0);
+});

@@ -3,11 +3,13 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Bar, FullForm, spacer } from '../../components/bar/Bar.tsx';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
-import { useArrangement, useIsStarting, useMedia, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useIsStarting, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { isDrill } from '../../core/run/drill.ts';
 import { LANDSCAPE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
@@ -30,6 +32,11 @@ import styles from './EmbedLayout.module.css';
 import { Area, Console } from './parts/areas.tsx';
 import { PageText } from './parts/texts.tsx';
 
+const HiddenPrompt = lazyComponent(
+  () => import('../../regions/console/HiddenPrompt.tsx').then((module) => module.HiddenPrompt),
+  ChunkError,
+);
+
 export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const { chrome } = useMessages();
   const run = useRun();
@@ -38,6 +45,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isPhone = useArrangement((shown) => shown.isPhone);
   const isStacked = useMedia('(width < 800px) and (height >= 560px)');
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen) && parts.includes('console');
+  const needsPrompt = usePageState((page) => page.needsPrompt) && !parts.includes('console');
   const embedProps = useEmbedBehaviour(true);
   const { again, buttons, clock, live } = usePlaybackItems(true);
   const isLandscape = useMedia(LANDSCAPE);
@@ -84,6 +92,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
       </main>
       <ErrorBoundary>
         <ViolationNotice />
+        {needsPrompt && <HiddenPrompt />}
       </ErrorBoundary>
       <footer>
         <Bar

@@ -63,7 +63,7 @@ export function createClusterRequests({
   recordIrreversible,
   announce,
 }: RequestDependencies): ClusterRequests {
-  /** The console loads after the first paint; commands issued before that are queued here. */
+  /** The console loads after the first paint, or on demand in an embed without one. Earlier commands are queued here. */
   let queued: (() => void)[] | undefined = [];
   onNextPrompt(pageState, () => {
     const lines = queued ?? [];
@@ -76,6 +76,7 @@ export function createClusterRequests({
     const { prompt } = pageState.getState();
     if (prompt === undefined) {
       queued?.push(() => submitToConsole(line, need, onFailed));
+      pageState.setState({ needsPrompt: true });
       return;
     }
     const other = betterEndpoint(frameAfterPending(run()), prompt.activateIdle(), need);

@@ -71,6 +71,8 @@ export interface PageState {
   readonly challengeActions: ChallengeActions | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
+  /** A button has issued a command while no console was mounted. */
+  readonly needsPrompt: boolean;
   /** The key whose value is shown under each member; '' = none yet. */
   readonly followedKey: string;
   /** The annotation in the editor. Undefined: the editor is closed. */
@@ -112,6 +114,7 @@ export function createPageState(): PageStateStore {
     stepAction: undefined,
     challengeActions: undefined,
     prompt: undefined,
+    needsPrompt: false,
     followedKey: DEFAULT_KEY,
     editedAnnotation: undefined,
     annotationDraft: undefined,

@@ -6,15 +6,15 @@ import { useApp } from '../../core/appContext.tsx';
 import { type ConsoleStore, onCommandFailure } from '../../core/consoles/consoles.ts';
 import { selectFirstPlaceholder } from './selectPlaceholder.ts';
 
-/** @param focusInput focuses the input of the active pane */
-export function usePromptHandle(store: ConsoleStore, focusInput: () => void): void {
+/** @param focusInput focuses the input of the active pane. Undefined: no console is drawn, so the handle only runs commands. */
+export function usePromptHandle(store: ConsoleStore, focusInput: (() => void) | undefined): void {
   const { arrangement, pageState, runs } = useApp();
   // A layout effect, so that the `/` shortcut works from the first paint.
   useLayoutEffect(() => {
     let focusRequest = 0;
     const isSplit = () => arrangement.getState().isConsoleOpen && store.getState().panes.length > 1;
-    const handle = {
-      focus: focusInput,
+    const commands = {
+      focus: () => focusInput?.(),
       activateIdle: (member?: number) => {
         const client = store.getState().activateIdle(member);
         return store.getState().tabs.find((each) => each.client === client)?.member ?? 1;
@@ -30,6 +30,8 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
         const isExported = session?.env.ETCDCTL_ENDPOINTS !== undefined;
         store.getState().submit(client, isExported ? line.replace(/^--endpoints=(\S+)/, 'ETCDCTL_ENDPOINTS=$1 etcdctl') : line);
       },
+    };
+    const controls = focusInput && {
       fill: (line: string, client = store.getState().active) => {
         // Renders at once, because a phone opens its keyboard only during the tap.
         flushSync(() => writeLine(store, line, client, runs.getState().run.state().atLive));
@@ -50,6 +52,7 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
         },
       },
     };
+    const handle = { ...commands, ...controls };
     pageState.getState().setPrompt(handle);
     return () => {
       cancelAnimationFrame(focusRequest);
