@@ -4,26 +4,37 @@ import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useRef } fro
 import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import styles from './CommandLine.module.css';
-import { editByChord, insert, lineOf, skipToPlaceholder } from './prompt/lineEditing.ts';
+import { type EditableLine, editByChord, insert, lineOf, skipToPlaceholder } from './prompt/lineEditing.ts';
 import type { LineEditor } from './prompt/useLineEditor.ts';
 import { chordOf, hasSelectedText } from './terminalKeys.ts';
+
+const MODIFIER_KEY = /(?:Control|Alt|Shift|Meta)$/;
 
 export function InputLine({ editor, sign, label, above, placeholder, suggestsOnTab, onOpen }: InputLineProps) {
   const { inputRef, shell, write, onTyping } = editor;
   const { session } = editor.tab;
   const isTabbing = useHeldKey('Tab');
   const killed = useRef('');
+  /** The line as the previous key left it, if that key has cut text. */
+  const afterKill = useRef<EditableLine>(undefined);
   const shownSign = editor.tab.begun === '' ? sign : '>';
   const search = editor.search.current;
   const value = search?.query ?? encodeNewlines(session.input);
 
   /** @returns whether the key has been used */
   function handleKey(chord: string, element: HTMLInputElement): boolean {
+    const previous = afterKill.current;
+    if (!MODIFIER_KEY.test(chord)) afterKill.current = undefined;
     if (editor.search.handleKey(chord)) return true;
     const line = lineOf(element);
-    const edited = editByChord(chord, line, killed.current);
+    // A click or a paste changes the line without a key.
+    const followsKill = previous?.text === line.text && previous.from === line.from;
+    const edited = editByChord(chord, line, killed.current, followsKill);
     if (edited !== undefined) {
-      if (edited.killed && !wantsSecret(session)) killed.current = edited.killed;
+      if (edited.killed && !wantsSecret(session)) {
+        killed.current = edited.killed;
+        afterKill.current = edited;
+      }
       write(edited);
       return true;
     }

@@ -16,13 +16,19 @@ export interface EditedLine extends EditableLine {
 /** Readline's words consist of letters and digits, so that a key's path is deleted one segment at a time. */
 const WORDS = /[\p{L}\p{N}]+/gu;
 
-/** Applies an editing key as bash does; undefined for any other key. @param killed the text that was cut last */
-export function editByChord(chord: string, line: EditableLine, killed: string): EditedLine | undefined {
+/**
+ * Applies an editing key as bash does; undefined for any other key.
+ *
+ * @param killed the text that was cut last
+ * @param followsKill the previous key has cut it, so a further cut adds to it
+ */
+export function editByChord(chord: string, line: EditableLine, killed: string, followsKill = false): EditedLine | undefined {
   const { text, from, to } = line;
   const moveTo = (at: number): EditedLine => ({ text, from: at, to: at });
+  const earlier = followsKill ? killed : '';
   const kill = (start: number, end: number): EditedLine => ({
     ...insert({ text, from: start, to: end }, ''),
-    killed: text.slice(start, end),
+    killed: start < from ? text.slice(start, end) + earlier : earlier + text.slice(start, end),
   });
   switch (chord) {
     case 'Ctrl+a':
