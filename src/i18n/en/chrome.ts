@@ -20,6 +20,7 @@ export const chrome = {
   deliveredOnly: (member: string) => `Dropped for all but ${member}`,
   onPlay: (done: string) => `Waits for Play: ${done}`,
   undo: 'Undo',
+  undoOnPlay: 'Play to undo',
   undone: (done: string) => `Undone: ${done}.`,
   /** Names the things that undo does not restore. */
   undoCaveats: {

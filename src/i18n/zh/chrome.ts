@@ -17,6 +17,7 @@ export const chrome: typeof english = {
   deliveredOnly: (member) => `只保留了发给 ${member} 的一条`,
   onPlay: (done) => `等待播放：${done}`,
   undo: '撤销',
+  undoOnPlay: '播放后撤销',
   undone: (done) => `已撤销：${done}。`,
   undoCaveats: {
     memory: '内存中的状态无法找回。',

@@ -282,6 +282,18 @@ describe('actions', () => {
     expect(run.frame().islands).toHaveLength(2);
   });
 
+  it('announce a paused Undo as done only once it has run', { tags: 'long' }, () => {
+    const { app, run } = appOf('open', false);
+    const shownText = () => app.toasts.getState().current?.text(ENGLISH);
+    app.actions.stop(1);
+    run.play();
+    run.pause();
+    app.actions.undo();
+    expect(shownText()).toBe(ENGLISH.chrome.undoOnPlay);
+    run.play();
+    expect(shownText()).toMatch(/^Undone: /);
+  });
+
   it('announce a pending fault as done, and a pending start as waiting until it has run', { tags: 'long' }, () => {
     const { app, run } = appOf('open', false);
     const shownText = () => app.toasts.getState().current?.text(ENGLISH);

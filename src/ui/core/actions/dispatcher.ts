@@ -79,8 +79,10 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
       const waiting = currentRun.state().waiting;
       if (currentRun.takeBack(actions)) show(undoneText, undefined);
       else if (inverse.length === 0) refuse(text, caveat);
-      else if (perform(inverse))
-        announce(waiting, (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`, undefined);
+      else if (perform(inverse)) {
+        const withCaveat: LocalizedText = (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`;
+        announce(waiting, withCaveat, undefined, false, (messages) => messages.chrome.undoOnPlay);
+      }
       return true;
     };
     return undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
@@ -90,14 +92,20 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     showRefusal((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.undoCaveats[caveat]}`);
   }
 
-  function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined, isFault = false): void {
+  function announce(
+    before: readonly Action[],
+    text: LocalizedText,
+    undo: (() => void) | undefined,
+    isFault = false,
+    pendingText: LocalizedText = (messages) => messages.chrome.onPlay(text(messages)),
+  ): void {
     const currentRun = run();
     const waiting = currentRun.state().waiting.filter((action) => !before.includes(action) && !isDrawnAtOnce(action));
     if (waiting.length === 0) {
       show(text, undo, isFault);
       return;
     }
-    show((messages) => messages.chrome.onPlay(text(messages)), undo, isFault);
+    show(pendingText, undo, isFault);
     const shown = toasts.getState().current;
     const stop = currentRun.subscribe(() => {
       if (waiting.some((action) => currentRun.state().waiting.includes(action))) return;

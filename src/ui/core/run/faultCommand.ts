@@ -10,7 +10,6 @@ import {
   highestTermLeader,
   isCut,
   isCutOrHeal,
-  isDrawnAtOnce,
   isPresent,
   type ManualOperation,
   networkEffectOf,
@@ -74,8 +73,7 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
       if (fault.type === 'restart' && running.includes(fault.member))
         return `${messages.console.alreadyRunning(nameOf(fault.member))}\n`;
       const description = withNamedLinks(describeFault(fault), 'links' in fault ? fault.links : [], presentOrdinals(frame));
-      const { done } = formatAction(messages, description, nameOf);
-      return `${isHeld && !isDrawnAtOnce(fault) ? messages.chrome.onPlay(done) : done}\n`;
+      return `${formatAction(messages, description, nameOf).done}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => !isHeld && type !== 'pauseClient');

@@ -184,6 +184,29 @@ it('neither stores a queued password nor shows that of an incomplete paste', { t
   expect(page.innerHTML + JSON.stringify(app.sessions(run))).not.toContain('hunter2');
 });
 
+it.each([
+  [['Alt+Backspace', 'Alt+Alt', 'Alt+Backspace'], 'put color blue'],
+  [['Ctrl+a', 'Alt+d', 'Alt+d'], 'put color blue'],
+  [['Alt+b', 'Ctrl+k', 'Ctrl+k', 'Ctrl+u'], 'put color blue'],
+  [['Alt+Backspace', 'Ctrl+e', 'Alt+Backspace'], 'put color '],
+])('Ctrl-Y inserts all the text of consecutive cuts: %j', { tags: 'long' }, async (chords, expected) => {
+  await type('put color blue');
+  for (const chord of [...chords, 'Ctrl+y']) {
+    const [modifier, key = ''] = chord.split('+');
+    await press(key, { altKey: modifier === 'Alt', ctrlKey: modifier === 'Ctrl' });
+  }
+  expect(input().value).toBe(expected);
+});
+
+it('prints no "Waits for Play" for a fault, because the output stays after Play', { tags: 'long' }, async () => {
+  await enter('fault stop 1', 'fault start 1');
+  await vi.waitFor(async () => {
+    await act(async () => {});
+    expect(output().at(-1)).toContain('Starting n1');
+  }, 20_000);
+  expect(output().at(-1)).toBe('Starting n1');
+});
+
 it('gives a command one status and one Why?, once it has waited for long', { tags: 'long' }, async () => {
   const { running, waiting, elapsedOfTimeout } = ENGLISH.console;
   const whyCount = () => page.querySelectorAll('[data-why]').length;
