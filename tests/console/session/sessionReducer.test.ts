@@ -288,7 +288,7 @@ describe('a session', () => {
     calls[1]?.answer({ ok: false, error: { code: 'unhealthyCluster' } });
     const hints = shell.state().lines.flatMap((line) => (line.kind === 'hint' ? [line.hint] : []));
     expect(hints).toEqual([
-      { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5_000_000, outcome },
+      { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5_000_000, failedCalls: [101], outcome },
       { code: 'unhealthy', request: 'memberAdd', endpoints: ['n2:2379'] },
     ]);
     expect(owns).toEqual(['n1:2379', 'n2:2379']);
