@@ -71,7 +71,7 @@ export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts
 export { type CommandOptions, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
 export { hintForContainer, inContainer } from './session/container.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
-export { queuedCommands, queueWithoutPasswords, waitingCommands } from './session/queuedCommands.ts';
+export { queueAsPaste, queuedCommands, queueWithoutPasswords, waitingCommands } from './session/queuedCommands.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';

@@ -226,10 +226,13 @@ function listCommands(hints: Hints, commands: readonly string[]): RichText {
   return joinRich(proposals, ' · ');
 }
 
+/** A short comment at the end stays whole, because it may count the lines that a summary leaves out. */
 function labelOf(command: string): string {
-  const characters = [...command.trim().replace(/\n\s*/g, ' ⏎ ')];
+  const line = command.trim().replace(/\n\s*/g, ' ⏎ ');
+  const [comment = ''] = / # [^#⏎]{1,48}$/.exec(line) ?? [];
+  const characters = [...line.slice(0, line.length - comment.length)];
   const label = characters.slice(0, MAX_LABEL_LENGTH).join('');
-  return characters.length > MAX_LABEL_LENGTH ? `${label}…` : label;
+  return (characters.length > MAX_LABEL_LENGTH ? `${label}…` : label) + comment;
 }
 
 function withNotRun(hints: Hints, cause: string, commands: readonly string[]): RichText {

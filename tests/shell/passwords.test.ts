@@ -1,6 +1,7 @@
 /** A pasted password reaches its prompt, and is neither shown nor stored. */
 import { describe, expect, test } from 'vitest';
 import { createSession, createShell, waitingCommands, withMultilineInput } from '../../src/console/index.ts';
+import { ENGLISH, formatRichHint, partsOf } from '../../src/i18n/index.ts';
 import { freshScenario, SECOND } from '../../src/sim/index.ts';
 import { withoutPasswords } from '../../src/ui/core/consoles/carriedSessions.ts';
 import { openInlineRun } from '../ui/inlineRun.ts';
@@ -74,7 +75,7 @@ test.each([
 });
 
 test.each([
-  ['etcdctl user add bob && echo ok\npw1\npw1', 'etcdctl user add bob && echo ok # 2 more lines are hidden (possible password)'],
+  ['etcdctl user add bob && echo ok\npw1\npw1', 'etcdctl user add bob && echo ok # 2 more lines hidden (possible password)'],
   ['cat > x.sh <<EOF\netcdctl user add bob\nEOF', undefined],
   ['add() {\netcdctl user add bob\n}', undefined],
   ['etcdctl --user root:pw get a | cat\nmytool', undefined],
@@ -94,6 +95,12 @@ test.each([
   const results = await paste(text);
   expect(results.map(({ out }) => out).join('')).toContain('User bob created');
   expect(terminal.shell.state().history).toEqual(history);
+});
+
+test('a hint that shortens a summary keeps its count', () => {
+  const count = ENGLISH.console.omittedLines(2);
+  const hint = formatRichHint(ENGLISH, { code: 'notRun', commands: [`${'long '.repeat(20)}line # ${count}`] }, []);
+  expect(partsOf(hint)).toContainEqual(expect.objectContaining({ label: expect.stringContaining(`… # ${count}`) }));
 });
 
 test('a stored session has no half-typed password', async () => {

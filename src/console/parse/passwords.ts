@@ -44,7 +44,7 @@ export function mayPrompt(text: string): boolean {
   return commands.some((command) => PROMPTING_COMMANDS.some((pattern) => pattern.test(command)));
 }
 
-/** Whether a password prompt may read this line. A word that is entered twice counts even if it resembles a command, as `a=b` does. */
+/** Whether a password prompt may read this line. A repeated word counts even if it resembles a command, as `a=b` does. */
 function mayBePassword(lines: readonly string[], at: number): boolean {
   const text = lines[at]?.trim() ?? '';
   if (text === '') return false;

@@ -5,7 +5,9 @@ import { formatAttemptLog, NO_TIME, type RetryWarning } from './clientRetryWarni
 import type { ConsoleTarget, TargetHandle } from './consoleTarget.ts';
 import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNumber } from './effects.ts';
 import { dialEndpoints } from './endpointAddress.ts';
+import { withFailedCalls } from './hints.ts';
 import { injectFault } from './injectFault.ts';
+import { InputBuffer } from './inputBuffer.ts';
 import type { ProgramExit, ProgramIo, RunningProgram, Waiting } from './programIo.ts';
 
 /**
@@ -21,8 +23,6 @@ export function runProgram(program: Program, target: ConsoleTarget, io: ProgramI
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
-
-import { withFailedCalls } from './hints.ts';
 
 /** etcdctl exits with -1 when a password prompt is interrupted (github.com/bgentry/speakeasy). */
 const PASSWORD_INTERRUPT_EXIT: ExitCode = 255;
@@ -45,8 +45,7 @@ class Runner implements RunningProgram {
   readonly #events: Extract<Reply, { type: 'event' | 'answer' }>[] = [];
   /** IDs, oldest first. */
   #failedCalls: readonly number[] = [];
-  #input: Bytes = '';
-  #inputClosed = false;
+  readonly #input = new InputBuffer();
   /** The pending call or sleep, or the timeout of a pending `receive`. */
   #pending: TargetHandle | undefined;
   /** `caught`: the next interrupt becomes a reply. `pending`: it has arrived and is delivered when the program next blocks. */
@@ -71,9 +70,9 @@ class Runner implements RunningProgram {
   }
 
   write(data: Bytes): void {
-    if (this.#ended || this.#inputClosed) return;
+    if (this.#ended || this.#input.isClosed()) return;
     const waiting = this.#waiting;
-    this.#input += data;
+    this.#input.write(data);
     this.#wake();
     // The program is still reading, so notify the caller that it may write more.
     if (waiting !== undefined && this.#waiting === waiting) this.#io.waiting?.(waiting);
@@ -81,7 +80,7 @@ class Runner implements RunningProgram {
 
   closeInput(): void {
     if (this.#ended) return;
-    this.#inputClosed = true;
+    this.#input.close();
     this.#wake();
   }
 
@@ -358,7 +357,9 @@ class Runner implements RunningProgram {
     const parked = this.#parked;
     if (parked === undefined) return;
     const reply =
-      parked.type === 'readInput' ? this.#takeAll() : (this.#takeEvent() ?? (parked.input ? this.#takeLine() : undefined));
+      parked.type === 'readInput'
+        ? this.#input.takeAll()
+        : (this.#takeEvent() ?? (parked.input ? this.#input.takeLine() : undefined));
     if (reply === undefined) return;
     this.#parked = undefined;
     this.advance(reply);
@@ -370,26 +371,6 @@ class Runner implements RunningProgram {
       // Discard queued events of streams that have been closed.
       if (next?.type !== 'event' || this.#streams.has(next.stream)) return next;
     }
-  }
-
-  #takeLine(): Reply | undefined {
-    const at = this.#input.indexOf('\n');
-    if (at >= 0) {
-      const line = this.#input.slice(0, at);
-      this.#input = this.#input.slice(at + 1);
-      return { type: 'line', line };
-    }
-    if (!this.#inputClosed) return undefined;
-    const rest = this.#input;
-    this.#input = '';
-    return { type: 'endOfInput', rest };
-  }
-
-  #takeAll(): Reply | undefined {
-    if (!this.#inputClosed) return undefined;
-    const data = this.#input;
-    this.#input = '';
-    return { type: 'input', data };
   }
 
   #setWaiting(waiting: Waiting | undefined): void {

@@ -12,7 +12,7 @@ import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
 import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput, reportWithheld } from './fallbackPrograms.ts';
 import { startedHistory } from './history.ts';
-import { queuedCommands } from './queuedCommands.ts';
+import { queuedCommands, unansweredEntries } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
@@ -390,13 +390,6 @@ function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): Synta
     const verdict = check(text);
     return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
-}
-
-/** The entries that may still ask for a password. A command that follows a stream, such as a watch, has logged in. */
-function unansweredEntries({ running, queue }: SessionState): readonly QueuedInput[] {
-  if (running === undefined || running.waiting?.for === 'stream') return queue;
-  // As a script, because it may have read some of its passwords.
-  return [{ is: 'script', text: running.line }, ...queue];
 }
 
 /** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */

@@ -64,7 +64,7 @@ export const console = {
   /** Shown beside the button that cancels the command. */
   pausedPlaceholder: 'This client is paused. Resume it in its menu.',
   running: (line: string) => `running: ${line}`,
-  omittedLines: (count: number) => `${count} more ${count === 1 ? 'line is' : 'lines are'} hidden (possible password)`,
+  omittedLines: (count: number) => `${count} more ${count === 1 ? 'line' : 'lines'} hidden (possible password)`,
   passwordInput: 'Password (input is hidden).',
   readingInput: 'Reading standard input. Ctrl-D ends it; Ctrl-C cancels.',
   continuation: 'The command continues on this line.',

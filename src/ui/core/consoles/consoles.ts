@@ -14,6 +14,7 @@ import {
   type MemberStart,
   type MultilineShell,
   memberAt,
+  queueAsPaste,
   type ShellOptions,
   wantsInput,
   withMultilineInput,
@@ -293,19 +294,13 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         get().setOpen(true);
       },
       moveQueue: (client) => {
-        const queue = tabOf(client)?.session.queue ?? [];
-        // Passwords at the head of the queue belong to the running command.
-        const start = queue.findIndex((entry) => entry.is !== 'input' || !entry.isSecret);
-        if (start < 0) return;
-        const lines = queue.slice(start).flatMap((entry) => (entry.is === 'withheld' ? [] : entry.text));
-        const withheld = queue.flatMap((entry) => (entry.is === 'withheld' ? entry.text : []));
-        shells.get(client)?.reportNotRun(withheld);
+        const text = queueAsPaste(tabOf(client)?.session.queue ?? []);
         shells.get(client)?.clearQueue();
         get().activate(client);
         if (options.canSplit()) get().activateOtherPane();
         const idle = get().activateIdle();
         get().activate(idle);
-        get().submit(idle, lines.join('\n'));
+        get().submit(idle, text);
       },
       openSides: () => {
         const sides = opposingSides(run.drawnFrame());
