@@ -21,6 +21,7 @@ interface Scene {
 
 const LANGUAGES = ['en', 'zh'];
 const VIEWPORT = { width: 1366, height: 768 };
+const MAX_LOADS = 8;
 const PROMPT = '[data-pane][data-active] input';
 const HAS_CANDIDATE = `run.frame().members.some((member) => member.role === 'candidate')`;
 
@@ -141,6 +142,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
       }
       await page.keyboard.press('Enter');
       await page.waitForSelector('section[data-panel="inspector"] >> text=prevLogIndex');
+      await page.getByText(/Why was this message sent|为什么发送这条消息/).waitFor();
     },
   },
   lesson: {
@@ -272,7 +274,18 @@ async function screenshot(page: Page): Promise<Buffer> {
   return page.screenshot({ animations: 'disabled' });
 }
 
-async function record(browser: Browser, url: string, scene: Scene, language: string): Promise<[extension: string, Uint8Array]> {
+/** A page that loads slowly keeps the system fonts, so on a busy machine it may have to be opened again. */
+async function openWithFonts(browser: Browser, url: string, scene: Scene, language: string): Promise<Page> {
+  for (let attempt = 0; attempt < MAX_LOADS; attempt++) {
+    const page = await open(browser, url, scene, language);
+    await page.waitForSelector('[data-stage-member]');
+    if (await page.evaluate('document.fonts.size > 0')) return page;
+    await page.close();
+  }
+  throw new Error('the page did not load its fonts in time: the machine is too busy');
+}
+
+async function open(browser: Browser, url: string, scene: Scene, language: string): Promise<Page> {
   const { query = '?seed=1', viewport = VIEWPORT } = scene;
   const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
   const settings = JSON.stringify({ theme: 'light', language, visits: 9, ...scene.settings });
@@ -284,6 +297,11 @@ async function record(browser: Browser, url: string, scene: Scene, language: str
       api.run().pause();
     } });`);
   await page.goto(url + query);
+  return page;
+}
+
+async function record(browser: Browser, url: string, scene: Scene, language: string): Promise<[extension: string, Uint8Array]> {
+  const page = await openWithFonts(browser, url, scene, language);
   const frames: AnimationFrame[] = [];
   await scene.play(page, async (delayMs) => void frames.push({ png: await screenshot(page), delayMs }));
   const still = frames.length === 0 ? await screenshot(page) : undefined;
