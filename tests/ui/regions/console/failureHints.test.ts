@@ -124,7 +124,7 @@ it('describes the call that failed, and not that of a later job, which still wai
   // This loads the shell.
   await shell?.isIncomplete('true | true');
   await type('fault split 1,3');
-  for (const job of ['etcdctl put a 1 &', 'etcdctl put b 1 &']) {
+  for (const job of ['etcdctl put a 1 &', 'etcdctl get b &']) {
     shell?.submit(job);
     await vi.waitFor(() => expect(shell?.isBusy()).toBe(false));
     await run.advanceTo(run.live() + 3_000_000);
