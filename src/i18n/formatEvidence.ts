@@ -14,7 +14,9 @@ export interface EvidenceTable {
 
 export function formatEvidenceTable(messages: Messages, evidence: TableEvidence, name: (member: number) => string): EvidenceTable {
   const texts = messages.why.evidence;
-  const absences = texts.absences(name(evidence.rows[0]?.member ?? 0));
+  // The first row is the leader's or the candidate's.
+  const first = name(evidence.rows[0]?.member ?? 0);
+  const absences = texts.absences(first);
 
   function obstacleText({ obstacle }: ReplicaRow): string {
     if (obstacle === undefined) return '';
@@ -23,7 +25,7 @@ export function formatEvidenceTable(messages: Messages, evidence: TableEvidence,
   function timerText({ timer }: BallotRow): string {
     if (timer === undefined) return '';
     if (timer === 'leader') return texts.leader;
-    return 'lag' in timer ? texts.lag(timer.lag) : texts.timeout(timer.timeout);
+    return 'lag' in timer ? texts.lag(timer.lag, first) : texts.timedOut(timer.timeout === 0);
   }
   function voteText({ member, vote, weight }: BallotRow): string {
     if (vote === undefined) return texts.noVote;

@@ -96,7 +96,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     `${name(member)} read its own store without asking any other member.`,
     `It had applied the log up to entry ${applied}, so the result reflects no later write.`,
   ],
-  wonCampaign({ winner, start }, w) {
+  wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);
     const votes = (whose: string) => `majority found ${whose} log at least as up to date as theirs.`;
@@ -106,8 +106,10 @@ export const whySummaries: SentenceTable<SummaryReason> = {
         `${name(start.rival)} timed out ${start.isTie ? 'at the same time' : 'earlier'}, but ${FAILURES[start.cause](names(start.voters, w))}.`,
         `A ${votes(`${who}’s`)}`,
       ];
-    if (start === 'transfer')
-      return [`The leader made sure that ${who} had its whole log, and told it to campaign at once.`, `A ${votes(`${who}’s`)}`];
+    if (start === 'transfer') {
+      const leader = shuttingDown === undefined ? 'The leader' : `Leader ${name(shuttingDown)} was shutting down. It`;
+      return [`${leader} made sure that ${who} had its whole log, and told it to campaign at once.`, `A ${votes(`${who}’s`)}`];
+    }
     const starts = {
       first: `${who} timed out first`,
       retry: `After a term without a winner, ${who} timed out first`,
@@ -115,6 +117,9 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     };
     return [`${starts[start]}, and a ${votes('its')}`];
   },
+  alsoRefused: ({ voters, isIgnored }, w) => [`${names(voters, w)} ${isIgnored ? 'ignored' : 'rejected'} the request too.`],
+  ttlRanOut: () => ['The lease’s TTL ran out.'],
+  revokeProposed: ({ leader }, { name }) => [`${name(leader)} proposed to revoke the lease.`],
   votesSplit: ({ candidates }, w) => [
     `${names(candidates, w)} each campaigned before hearing of a rival’s new term.`,
     'A member has one vote in a term, and a candidate gives it to itself.',
@@ -136,8 +141,9 @@ export const evidenceTexts = {
   timer: 'Timer due',
   lastEntry: 'Last entry',
   vote: (isPreVote: boolean): string => (isPreVote ? 'Pre-vote' : 'Vote'),
-  timeout: (time: number) => (time === 0 ? 'triggered' : `after ${duration(time)}`),
-  lag: (time: number) => (time === 0 ? 'same time' : `${duration(Math.abs(time))} ${time > 0 ? 'later' : 'earlier'}`),
+  timedOut: (isForced: boolean): string => (isForced ? 'triggered' : 'timed out'),
+  lag: (time: number, candidate: string) =>
+    time === 0 ? `with ${candidate}` : `${duration(Math.abs(time))} ${time > 0 ? 'after' : 'before'} ${candidate}`,
   leader: 'was leader',
   position: (index: number, term: number) => (index === 0 ? 'empty log' : `${index}, term ${term}`),
   forItself: 'for itself',

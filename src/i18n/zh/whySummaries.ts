@@ -72,7 +72,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     `${name(member)} 直接读取本地存储，没有询问其他节点。`,
     `它当时应用到条目 ${applied}，所以结果不包含此后的写入。`,
   ],
-  wonCampaign({ winner, start }, w) {
+  wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);
     const votes = `多数派确认 ${who} 的日志不比自己的旧。`;
@@ -82,14 +82,18 @@ export const whySummaries: SentenceTable<SummaryReason> = {
         `${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause](names(start.voters, w))}。`,
         votes,
       ];
+    const leader = shuttingDown === undefined ? '原 Leader ' : `原 Leader ${name(shuttingDown)} 正在关闭，它`;
     const starts = {
       first: `${who} 最先超时`,
       retry: `上一任期无人当选，之后 ${who} 最先超时`,
       forced: `${who} 的选举超时被手动触发`,
-      transfer: `原 Leader 确认 ${who} 已有完整日志后，通知它立即发起选举`,
+      transfer: `${leader}确认 ${who} 已有完整日志后，通知它立即发起选举`,
     };
     return [`${starts[start]}，而且${votes}`];
   },
+  alsoRefused: ({ voters, isIgnored }, w) => [`${names(voters, w)} 也${isIgnored ? '忽略' : '拒绝'}了这个请求。`],
+  ttlRanOut: () => ['租约的 TTL 到期。'],
+  revokeProposed: ({ leader }, { name }) => [`${name(leader)} 发起撤销该租约的提案。`],
   votesSplit: ({ candidates }, w) => [
     `${names(candidates, w)} 都在得知对手的新任期之前发起了选举。`,
     '每个节点在一个任期里只有一票，而 Candidate 会投给自己。',
@@ -109,8 +113,9 @@ export const evidenceTexts: typeof english = {
   timer: '计时器到期',
   lastEntry: '最后的条目',
   vote: (isPreVote) => (isPreVote ? 'PreVote' : '投票'),
-  timeout: (time) => (time === 0 ? '手动触发' : `${duration(time)} 后`),
-  lag: (time) => (time === 0 ? '同时' : `${time > 0 ? '晚' : '早'} ${duration(Math.abs(time))}`),
+  timedOut: (isForced) => (isForced ? '手动触发' : '已超时'),
+  lag: (time, candidate) =>
+    time === 0 ? `与 ${candidate} 同时` : `比 ${candidate} ${time > 0 ? '晚' : '早'} ${duration(Math.abs(time))}`,
   leader: '原 Leader',
   position: (index, term) => (index === 0 ? '空日志' : `${index}，任期 ${term}`),
   forItself: '投给自己',

@@ -1,6 +1,6 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf } from '../../sim/index.ts';
+import { type CausalEvent, type EventLog, type EventOf, eventLogOf } from '../../sim/index.ts';
 import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
@@ -16,7 +16,7 @@ import {
 } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
-import { type DatedReason, defaultEvidence, defaultSummary, withNetworkEffects } from './evidence.ts';
+import { type DatedReason, defaultEvidence, defaultSummary, type EventRow, withNetworkEffects } from './evidence.ts';
 import { decisionOptionEffects } from './optionEffects.ts';
 import { explainCampaign, explainRoleChange } from './roleChanges.ts';
 import { citationOf } from './rules.ts';
@@ -38,11 +38,13 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   const { question, reasons, cause, election, optionEffects = reasons.flatMap(decisionOptionEffects) } = finding;
   const summary = finding.summary?.length ? finding.summary : defaultSummary(reasons);
   const { chain, hasMoreCauses } = cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain);
-  const causes = chain.filter(({ reason }, i) => i === 0 || reason.type === 'action').map(({ reason }) => reason);
+  // A member applies every committed entry, so that step explains nothing.
+  const isDirectCauseListed = cause !== null && log.get(cause)?.kind !== 'apply';
+  const causes = chain.map(({ reason }) => reason).filter(({ type }, i) => (i === 0 ? isDirectCauseListed : type === 'action'));
   return {
     question,
     summary: summary.map(statementOf),
-    evidence: withNetworkEffects(context, finding.evidence ?? defaultEvidence(reasons, causes, summary)),
+    evidence: withNetworkEffects(context, finding.evidence ?? defaultEvidence(finding, causes, summary)),
     statements: reasons.map(statementOf),
     chain,
     hasMoreCauses,
@@ -121,8 +123,16 @@ function explainEvent(context: WhyContext, event: CausalEvent | undefined): Part
         : (questions[reason.type] ?? { type: 'event' }),
     reasons: [reason],
     cause: (explained.kind === 'vote' ? earlierVote(log, explained) : undefined) ?? directCause(context, event),
+    moreRows: event.kind === 'leaseExpiry' ? expiryRows(event) : [],
     election: event.kind === 'role' && event.reason === 'elected' ? electionOf(event) : undefined,
   };
+}
+
+function expiryRows({ member, expiredAt, at }: EventOf<'leaseExpiry'>): EventRow[] {
+  return [
+    { at: expiredAt, reason: { type: 'ttlRanOut' } },
+    { at, reason: { type: 'revokeProposed', leader: member } },
+  ];
 }
 
 /** The decision on a vote request, if `event` is the receipt of one. */

@@ -60,7 +60,8 @@ export function explainCall(context: WhyContext, call: number): PartialAnswer | 
     // The question already says that the time ran out.
     short = summarizeWaiting({ ...context, time: trigger.at }, cluster, earlier, reasons.slice(1));
   }
-  return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause, ...short };
+  const moreRows = trigger?.kind === 'timer' ? [rowOf(log, begin)] : [];
+  return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause, moreRows, ...short };
 }
 
 function questionOf([begin]: readonly CausalEvent[], state: CallQuestion['state']): CallQuestion {

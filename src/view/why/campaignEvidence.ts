@@ -57,7 +57,13 @@ export function summarizeCampaign(context: WhyContext, events: readonly CausalEv
   });
   const evidence = { type: 'ballots', isPreVote: campaign.isPreVote, rows } as const;
   if (win === undefined || !followsRaft(context)) return { evidence };
-  return { summary: [{ type: 'wonCampaign', winner: member, start: startOf(campaign, rows) }], evidence };
+  const start = startOf(campaign, rows);
+  return { summary: [{ type: 'wonCampaign', winner: member, start, shuttingDown: leaderShuttingDown(campaign) }], evidence };
+}
+
+function leaderShuttingDown({ cluster, begin }: Campaign): number | undefined {
+  const leader = cluster.members.get(begin.member)?.lead ?? 0;
+  return cluster.model.frame.members[leader - 1]?.ending === 'shuttingDown' ? leader : undefined;
 }
 
 function failedTermBefore({ log }: WhyContext, begin: Campaign['begin']): readonly CausalEvent[] {

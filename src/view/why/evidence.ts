@@ -7,6 +7,7 @@ import type { NetworkEffect } from '../frame/networkTypes.ts';
 import type { WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import type { Reason } from './reasons.ts';
+import type { PartialAnswer } from './subject.ts';
 
 const MAX_EVIDENCE_EVENTS = 5;
 
@@ -96,13 +97,18 @@ export function defaultSummary([first, ...others]: readonly DatedReason[]): read
 }
 
 /** The dated reasons and the causes, without those that the summary states or that only repeat an action. */
-export function defaultEvidence(reasons: readonly Reason[], causes: readonly Reason[], summary: readonly Reason[]): Evidence {
+export function defaultEvidence(
+  { reasons, moreRows = [] }: PartialAnswer,
+  causes: readonly Reason[],
+  summary: readonly Reason[],
+): Evidence {
   const faultTimes = reasons.flatMap((reason) => (reason.type === 'faultInEffect' ? reason.since : []));
   const isRepeated = (reason: Reason) =>
     summary.some((stated) => deepEqual(stated, reason)) ||
     (reason.type === 'stop' && reason.how === 'crash') ||
     (reason.type === 'action' && faultTimes.includes(reason.occurredAt));
-  return eventEvidence([...causes, ...reasons].filter((reason) => !isRepeated(reason)).map(datedRow));
+  const rows = [...causes, ...reasons].filter((reason) => !isRepeated(reason)).map(datedRow);
+  return eventEvidence([...rows, ...moreRows]);
 }
 
 /** Undefined for a state. A fault is represented by the action that began it. */

@@ -106,6 +106,17 @@ function faultsSilencing(cluster: ClusterState, request: RaftRequest, member: nu
   return faultsAffecting(cluster, (model) => others.map((other) => responds(model, request, member, other)));
 }
 
+/** The faults that silence the `missing` voters, and the latest action that took one of them away. */
+function absencesOf(
+  cluster: ClusterState,
+  request: RaftRequest,
+  member: number,
+  missing: readonly number[],
+): { readonly faults: readonly FaultInEffect[]; readonly cause: EventRef | null } {
+  const faults = missing.length === 0 ? [] : faultsSilencing(cluster, request, member, missing);
+  return { faults, cause: faults.at(-1)?.action ?? removalOf(cluster, missing) };
+}
+
 /** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
 export function missingQuorum(
   cluster: ClusterState,
@@ -123,9 +134,8 @@ export function missingQuorum(
   const peers = peersOf(cluster, member);
   const reached = countAmong(state, peers);
   const missing = voters.filter((voter) => !reached.members.includes(voter));
-  const faults = missing.length === 0 ? [] : faultsSilencing(cluster, request, member, missing);
-  const cause = faults.at(-1)?.action ?? removalOf(cluster, missing);
   if (!reached.isMet) {
+    const { faults, cause } = absencesOf(cluster, request, member, missing);
     const isOneWay = frame.members.some((voter) => missing.includes(voter.ordinal) && hears(frame, voter, own));
     const blocked = frame.members.filter((voter) => missing.includes(voter.ordinal) && isBlocked(frame, voter));
     // The chain of causes leads to a single action, so the faults of several actions are listed.
@@ -141,6 +151,7 @@ export function missingQuorum(
   if (own.role === 'leader' && !accepting.isMet && guarantees(cluster.model, 'termCheck') && !mayCommitInTerm(cluster.model, own)) {
     const ahead = reached.members.filter((voter) => !accepting.members.includes(voter));
     const isUnanswered = membersIgnoring(cluster.model, own).length > 0;
+    const { cause } = absencesOf(cluster, request, member, missing);
     return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting, isUnanswered }], cause };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');

@@ -182,7 +182,13 @@ interface SummaryFacts {
   wonCampaign: {
     winner: number;
     start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | FailedRival;
+    /** The previous leader, if it was shutting down when the campaign began. */
+    shuttingDown: number | undefined;
   };
+  /** These voters refused a candidate for the same reason as the voter that the summary has named. */
+  alsoRefused: { voters: readonly number[]; isIgnored: boolean };
+  ttlRanOut: unknown;
+  revokeProposed: { leader: number };
   votesSplit: { candidates: readonly number[] };
   unawareOfTerm: { member: number; term: number };
   principle: { name: Principle };

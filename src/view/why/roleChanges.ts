@@ -83,15 +83,23 @@ export function explainCampaign(context: WhyContext, member: number, askedTerm: 
 
   const begin = changes.findLast((event) => MATCHES.campaigns(event) && event.before.term === term - 1);
   if (begin === undefined) return undefined;
-  const [refusal] = refusalsOf(events, begin);
+  const [refusal, ...otherRefusals] = refusalsOf(events, begin);
   const cluster = clusterStateAt(source, Math.min(time, begin.at + 1));
   const state = cluster.members.get(member);
   const obstacles = (state && missingQuorum(cluster, state)?.reasons) ?? [];
   const decisive = refusal ?? changes.find(({ at, after }) => at > begin.at && after.role === 'StateFollower') ?? begin;
   const reasons = [...obstacles.map((reason) => ({ ...reason, asOf: cluster.time })), reasonOf(log, decisive)];
-  const answer = { reasons, cause: decisive.cause, ...short };
+  const alsoRefused = refusal && obstacles.length === 0 ? sameRefusals(refusal, otherRefusals) : undefined;
+  const answer = { reasons, cause: decisive.cause, summary: alsoRefused && [...reasons, alsoRefused], ...short };
   const candidates = votersOf(begin.config, member).filter((voter) => candidacyOf(events, voter, term));
   if (candidates.length < 2 || !candidates.includes(member) || events.some((event) => isWin(event, term)))
     return { question: { ...question, outcome: 'lost' }, ...answer };
   return { question: { ...question, outcome: 'split' }, ...answer, summary: [{ type: 'votesSplit', candidates }] };
+}
+
+/** Undefined unless other voters refused in the same way as the first. */
+function sameRefusals(first: EventOf<'vote'>, others: readonly EventOf<'vote'>[]): Reason | undefined {
+  const same = others.filter(({ check, isPreVote }) => check.type === first.check.type && isPreVote === first.isPreVote);
+  const voters = [...new Set(same.map(({ member }) => member))].filter((voter) => voter !== first.member).sort((a, b) => a - b);
+  return voters.length === 0 ? undefined : { type: 'alsoRefused', voters, isIgnored: first.outcome === 'ignored' };
 }

@@ -2,7 +2,7 @@
 import type { RaftRole } from '../../engine/raft/index.ts';
 import type { EventRef } from '../../sim/index.ts';
 import type { Citation } from '../rules/ruleTable.ts';
-import type { DatedReason, Evidence, ShortAnswer } from './evidence.ts';
+import type { DatedReason, EventRow, Evidence, ShortAnswer } from './evidence.ts';
 import type { Reason } from './reasons.ts';
 
 /** Members are ordinals, and times are virtual µs. */
@@ -129,6 +129,8 @@ export interface PartialAnswer extends ShortAnswer {
   readonly question: WhyQuestion;
   readonly reasons: readonly DatedReason[];
   readonly cause: EventRef | null;
+  /** The default evidence includes these rows, as far as it has room. */
+  readonly moreRows?: readonly (EventRow | undefined)[];
   readonly election?: WhyAnswer['election'];
   /** By default, those of the decisions among the reasons. */
   readonly optionEffects?: readonly OptionEffect[];

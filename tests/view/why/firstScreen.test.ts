@@ -3,9 +3,11 @@
  *
  * @module-tag long
  */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../src/sim/index.ts';
 import { answerWhy, explain, headlineQuestion, type WhySubject } from '../../../src/view/index.ts';
+import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
+import { missingQuorum } from '../../../src/view/why/obstacles.ts';
 import { act, ask, type Cluster, createCluster, get, healAll, isolate, leaderOf, pass, put } from '../../sim/support.ts';
 import { firstScreen, sourceOf } from './answerLines.ts';
 import { ledByN1, logOf, passUntil } from './clusters.ts';
@@ -169,21 +171,21 @@ it('follows an election from the timers to the old leader’s return', () => {
   expect(screen(cluster)).toMatchInlineSnapshot(`
     "Why has no leader been elected yet?
     n3 has received no votes, and a quorum is 3 of 5. Voters have cast 1 vote (n3) for it, but a vote counts only once it is on disk and has arrived.
-    n3 | after 1.2 s | 1, term 1 | for itself
+    n3 | timed out | 1, term 1 | for itself
     n1 |  |  | down
-    n2 | 218 ms later | 1, term 1 | no request received
-    n4 | 573 ms later | 1, term 1 | no request received
-    n5 | 760 ms later | 1, term 1 | no request received"
+    n2 | 218 ms after n3 | 1, term 1 | no request received
+    n4 | 573 ms after n3 | 1, term 1 | no request received
+    n5 | 760 ms after n3 | 1, term 1 | no request received"
   `);
   pass(cluster, SECOND);
   expect(screen(cluster)).toMatchInlineSnapshot(`
     "Why did n3 win term 2?
     n3 timed out first, and a majority found its log at least as up to date as theirs.
-    n3 | after 1.2 s | 1, term 1 | for itself
-    n5 | 760 ms later | 1, term 1 | for n3
-    n2 | 218 ms later | 1, term 1 | for n3: made the majority
+    n3 | timed out | 1, term 1 | for itself
+    n5 | 760 ms after n3 | 1, term 1 | for n3
+    n2 | 218 ms after n3 | 1, term 1 | for n3: made the majority
     n1 |  |  | down
-    n4 | 573 ms later | 1, term 1 | for n3: not needed"
+    n4 | 573 ms after n3 | 1, term 1 | for n3: not needed"
   `);
   act(cluster, { type: 'restart', member: 1 });
   passUntil(cluster, () => stateOf(cluster.run, 1)?.lead === 3);
@@ -210,7 +212,7 @@ it.each([true, false])('does not say that the winner timed out first if the firs
   );
   pass(cluster, 2 * SECOND);
   expect(screen(cluster)).toMatch(/^Why did n2 win term \d\?\nn3 timed out earlier, but n2, n4 and n5 found its log too old\./);
-  expect(screen(cluster)).toMatch(/\nn3 \| [\d.]+ s earlier \| 1, term 1 \| for n2/);
+  expect(screen(cluster)).toMatch(/\nn3 \| [\d.]+ s before n2 \| 1, term 1 \| for n2/);
 });
 
 it('Figure 8: says that a discarded entry was on a majority', () => {
@@ -240,4 +242,41 @@ it('Figure 8: says that a discarded entry was on a majority', () => {
     n5 won term 5 without it.
     n2 and n3 deleted entry 2 to match n5’s log."
   `);
+});
+
+it('names every voter that ignored a candidate', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'electionTimeout', members: [4] });
+  pass(cluster, 200 * MILLISECOND);
+  const subject = { type: 'campaign', member: 4 } as const;
+  expect(screen(cluster, subject)).toMatch(/\nn\d ignored n4’s request: .*\. n\d, n\d and n\d ignored the request too\.\n/);
+  expect(screen(cluster, subject, 'zh')).toContain('也忽略了这个请求。');
+});
+
+it('names the shutdown behind a handover', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'shutdown', member: 1 });
+  pass(cluster, SECOND);
+  expect(screen(cluster)).toContain('\nLeader n1 was shutting down. It made sure that');
+  expect(screen(cluster, undefined, 'zh')).toContain('原 Leader n1 正在关闭，它确认');
+});
+
+it('follows a lease to its expiry, without a row on applying', () => {
+  const cluster = ledByN1();
+  ask(cluster, { type: 'leaseGrant', id: 7n, ttl: 3 }, [1]);
+  pass(cluster, 5 * SECOND);
+  const [, , _grant, ...rows] = screen(cluster, { type: 'lease', term: 1, index: 3 }).split('\n');
+  expect(rows).toEqual(['The lease’s TTL ran out.', 'n1 proposed to revoke the lease.']);
+});
+
+it('looks for no cause while a leader has a quorum without one voter', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'crash', member: 2 });
+  pass(cluster, SECOND);
+  const state = clusterStateAt(sourceOf(cluster), cluster.run.kernel.now);
+  const leader = state.members.get(1);
+  // The faults are looked up in the run's journal.
+  const readRun = vi.spyOn(state, 'run', 'get');
+  expect(leader && missingQuorum(state, leader)).toBeUndefined();
+  expect(readRun).not.toHaveBeenCalled();
 });
