@@ -1,6 +1,7 @@
 /** The variables of Figure 2's State box on one member, and what a crash would lose. Its height does not depend on the values. */
+import { shallow } from 'zustand/vanilla/shallow';
 import { formatRange } from '../../../../i18n/index.ts';
-import type { Figure2State } from '../../../../view/index.ts';
+import { type Figure2State, type MemberFrame, membershipStatusOf } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useTimedFrame } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -78,12 +79,14 @@ function Variables({ title, values }: { readonly title: string; readonly values:
   );
 }
 
-/** Has a column for every other member, also while this one is not the leader. */
+/** Has a column for every other member of the cluster, also while this one is not the leader. */
 function PeerIndexes({ member, peers }: Pick<Figure2State, 'member' | 'peers'>) {
   const texts = useMessages().rules.state;
   const nameOf = useMemberName();
-  const count = useFrame((frame) => frame.members.length);
-  const others = Array.from({ length: count }, (_, i) => i + 1).filter((other) => other !== member);
+  const hasColumn = (other: MemberFrame) =>
+    membershipStatusOf(other) !== 'removed' || peers.some((peer) => peer.member === other.ordinal);
+  const ordinals = useFrame((frame) => frame.members.filter(hasColumn).map(({ ordinal }) => ordinal), shallow);
+  const others = ordinals.filter((other) => other !== member);
   const tables = others.flatMap((_, i) => (i % PEERS_PER_TABLE === 0 ? [others.slice(i, i + PEERS_PER_TABLE)] : []));
   return tables.map((columns) => (
     <table key={columns[0]} className={styles.peers}>

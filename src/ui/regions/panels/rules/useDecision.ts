@@ -77,6 +77,8 @@ export function useDecision(): ShownDecision {
     if (run.playhead() !== from) return setLatest(undefined);
     if (found === undefined) return setLatest({ ...started, status: 'none' });
     run.seek(found.at);
+    // The State box turns to the member that used the rule.
+    arrangement.dispatch({ type: 'set', panelMember: 0 });
     setLatest({ ...started, playhead: found.at, decision: found, status: 'found' });
   }
 

@@ -27,7 +27,7 @@ import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hoo
 import { useFollowEnd } from '../../../core/rendering/useFollowEnd.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
-import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
+import { MemberSelect, useFollowSelectedMember, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { PanelPending } from '../shared/QueryPending.tsx';
 import styles from './ServerLog.module.css';
@@ -111,6 +111,7 @@ function useLogMember(isFollowing: boolean): number {
   const isKept = useFrame(
     (frame) => frame.members[lastMember - 1] !== undefined && (!isFollowing || highestTermLeader(frame) === undefined),
   );
+  useFollowSelectedMember();
   const member = usePanelMember(isKept ? lastMember : undefined);
   const defaultMember = useArrangement((shown) => shown.panelMember === 0) ? member : 0;
   if (defaultMember !== lastMember) setLastMember(defaultMember);

@@ -1,4 +1,4 @@
-/** The menu that selects which member a view shows. In a panel it defaults to the leader and follows the selection on the stage. */
+/** The menu that selects which member a view shows. In a panel it defaults to the leader. */
 
 import { useEffect } from 'react';
 import { defaultStoreMember, highestTermLeader } from '../../../../view/index.ts';
@@ -21,15 +21,20 @@ export function usePanelMember(preferred?: number): number {
   );
 }
 
+/** Makes the panels show each member that is selected on the stage. */
+export function useFollowSelectedMember(): void {
+  const { dispatch } = useApp().arrangement;
+  const selected = useSelection(({ selected: target }) => (target?.type === 'member' ? target.member : 0));
+  useEffect(() => {
+    if (selected > 0) dispatch({ type: 'set', panelMember: selected });
+  }, [selected, dispatch]);
+}
+
 /** @param defaultText the label of the default, if that is not the leader */
 export function MemberSelect({ member, defaultText }: { readonly member: number; readonly defaultText?: string }) {
   const { followLeader } = useMessages().panels;
   const { dispatch } = useApp().arrangement;
   const chosen = useArrangement((shown) => shown.panelMember);
-  const selected = useSelection(({ selected: target }) => (target?.type === 'member' ? target.member : 0));
-  useEffect(() => {
-    if (selected > 0) dispatch({ type: 'set', panelMember: selected });
-  }, [selected, dispatch]);
   return (
     <MemberMenu
       name="panelMember"

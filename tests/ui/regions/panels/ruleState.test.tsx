@@ -1,0 +1,37 @@
+// @vitest-environment happy-dom
+/**
+ * The State box of the whole Figure 2.
+ *
+ * @module-tag long
+ */
+import { expect, it, vi } from 'vitest';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { RulesPanel } from '../../../../src/ui/regions/panels/rules/RulesPanel.tsx';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
+import { createTestRoot } from '../../testRoot.ts';
+import { openCluster } from '../headline/typedCluster.ts';
+
+it('has no column for a removed member, and shows the member of the rule', async () => {
+  const { run, type, idOf } = openCluster(5);
+  await type('member list');
+  await type(`member remove ${idOf('n5')}`, 2);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  app.pageState.setState({ showsAllRules: true });
+  app.selection.getState().select({ type: 'member', member: 2 });
+  const page = document.createElement('div');
+  createTestRoot(page, { usesAct: false }).render(
+    <AppProvider app={app}>
+      <RulesPanel />
+    </AppProvider>,
+  );
+  const columns = () => [...page.querySelectorAll('[data-section="state"] th[scope="col"]')].map((cell) => cell.textContent);
+  const hasColumns = (...names: string[]) => vi.waitFor(() => expect(columns()).toEqual(names), { timeout: WAIT_TIMEOUT_MS });
+  await hasColumns('n1', 'n2', 'n4');
+  expect(app.arrangement.getState().panelMember).toBe(0);
+
+  app.arrangement.dispatch({ type: 'set', panelMember: 1 });
+  await hasColumns('n2', 'n3', 'n4');
+  page.querySelector<HTMLElement>('[data-rule="winElection"] button')?.click();
+  await hasColumns('n1', 'n2', 'n4', 'n5');
+});
