@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { test, whileVisible } from './fixtures.ts';
-import { advanceBy, advanceUntil, advanceUntilAnswered, allAgree, openPage, ready, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntil, advanceUntilAnswered, allAgree, boxOf, openPage, ready, typeLine } from './helpers.ts';
 import { actionButton, chooseInMemberMenu, openConsole, openView, panel } from './navigation.ts';
 
 const SCREENS = [
@@ -42,6 +42,8 @@ for (const { name, width, height, presentation } of SCREENS) {
       await expectFit(/votedFor.*commitIndex.*Election timer/);
       await click(/^n3$/);
       await expectFit('matchIndex');
+      const topOf = async (name: string) => (await boxOf(view.getByText(name, { exact: true }))).y;
+      expect(await topOf('revision')).toBe(await topOf('currentTerm'));
       await click('Timers');
       await expect(view.getByText('Next quorum check')).toBeInViewport({ ratio: 1 });
       await whileVisible(page, () => expectAccessible(page));

@@ -78,8 +78,11 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isLogAlone = drawn.log === true && !drawn.card && !drawn.prompt && view !== 'store';
   const isLogBelowStage = isLogAlone && input.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const hasView = view !== 'log' || (drawn.log && !isLogBelowStage) || drawn.card;
-  const isLowForPanel = !hasPanelColumn(input) && height < minHeightBelowView(input, 'inspector');
-  const isLowForAnswer = panel === 'inspector' && input.hasQuestion === true && !hasPanelColumn(input) && height < INSPECTOR_HEIGHT;
+  const isLowBelow = (above: LayoutInput['view']) =>
+    !hasPanelColumn(input) && height < minHeightBelowView({ ...input, view: above }, 'inspector');
+  const isLowForPanel = isLowBelow(view);
+  // The Store stands for every view but the log.
+  const isLowForAnswer = panel === 'inspector' && input.hasQuestion === true && isLowBelow('store');
 
   function placePanels(): DesktopLayout['panels'] {
     if (!hasView) return 'instead';

@@ -119,6 +119,31 @@ it('says that a member has been removed, before and after its exit', async () =>
   await shows('in memory.It has been removed from the cluster.');
 });
 
+it('counts a timeout from its request, and rounds the request’s times', async () => {
+  const { run, type } = openCluster(3);
+  await type('fault crash 2');
+  await type('fault crash 3', 3);
+  await type('put a 1', 5.5);
+  const call =
+    run
+      .journal()
+      .flatMap(({ action }) => (action.type === 'call' ? action.call : []))
+      .at(-1) ?? 0;
+  const { select, shows, click, cells, text } = await open('open', run);
+  select({ type: 'call', call: call });
+  await shows('Timed out after 5\u00a0s');
+  await shows('Why did');
+  expect(text()).not.toMatch(/\d\.\d{3}/);
+  // The question arrives late, so it follows the folds' buttons.
+  expect(text()).toContain('StepsFormatsWhy did “put a 1” time out?');
+  await click('Why did');
+  await shows('gave up');
+  expect(cells('[aria-label="What led to this"]').slice(-2)).toEqual([
+    expect.stringContaining('put a 1'),
+    expect.stringMatching(/^\+5\ss The client had no response/),
+  ]);
+});
+
 it('opens a vote on the quorum card as its request', async () => {
   const { run, select, shows } = await open('election');
   select(await voteSubject(run, run.frame(), 2));

@@ -1,7 +1,9 @@
 /** The frame of every view of the inspector: a title, the main content, and a footer with links and folds. */
 import { createContext, type ReactNode, useContext, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import type { WhySubject } from '../../../../../view/index.ts';
 import { useArrangement } from '../../../../core/hooks.ts';
+import { WhyLink } from '../why/WhyLink.tsx';
 import styles from './InspectorView.module.css';
 import { Section } from './parts.tsx';
 
@@ -25,12 +27,15 @@ interface InspectorViewProps {
   readonly folds?: readonly (Fold | false)[];
   /** The id of the fold that is open at first. */
   readonly initialFold?: string | undefined;
-  /** The end of the footer, such as a citation or buttons that change the run. */
+  /** What follows the folds' buttons, such as a citation or buttons that change the run. */
   readonly trailing?: ReactNode;
+  /** Each links to its answer. The links arrive late and change their text, so they end the footer, where they move nothing. */
+  readonly questions?: readonly WhySubject[];
   readonly children?: ReactNode;
 }
 
-export function InspectorView({ title, subtitle, links, folds = [], initialFold, trailing, children }: InspectorViewProps) {
+export function InspectorView(props: InspectorViewProps) {
+  const { title, subtitle, links, folds = [], initialFold, trailing, questions = [], children } = props;
   const slot = useContext(TitleSlot);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
   const [openId, setOpenId] = useState(initialFold);
@@ -70,6 +75,9 @@ export function InspectorView({ title, subtitle, links, folds = [], initialFold,
           {links}
           {!isMaximized && foldButtons}
           {trailing}
+          {questions.map((subject) => (
+            <WhyLink key={subject.type} subject={subject} />
+          ))}
         </div>
       </div>
       {opened.length > 0 && (

@@ -3,6 +3,7 @@
 import { useMemo, useRef } from 'react';
 import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
+import { duration } from '../../../../../i18n/index.ts';
 import { callLabel, phaseTimesOf } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
@@ -13,10 +14,9 @@ import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Code, InspectLink } from '../parts/parts.tsx';
 import { TxnOutcome } from '../txn/Txn.tsx';
-import { WhyLink } from '../why/WhyLink.tsx';
 import { PhaseTable } from './PhaseTable.tsx';
 import { RequestFormSections } from './RequestFormSections.tsx';
-import { formatDuration, Steps } from './Steps.tsx';
+import { Steps } from './Steps.tsx';
 
 /** Characters of the command in the title. */
 const MAX_TITLE_LENGTH = 80;
@@ -64,13 +64,9 @@ export function RequestView({ call }: { readonly call: number }) {
   return (
     <InspectorView
       title={title}
-      subtitle={<span data-request-state={state}>{messages.state[state](formatDuration(total))}</span>}
-      links={
-        <>
-          <WhyLink subject={{ type: 'call', call }} />
-          {entry && <InspectLink item={{ type: 'entry', ...entry }}>{entryMessages.title(entry.index, entry.term)}</InspectLink>}
-        </>
-      }
+      subtitle={<span data-request-state={state}>{messages.state[state](duration(total))}</span>}
+      links={entry && <InspectLink item={{ type: 'entry', ...entry }}>{entryMessages.title(entry.index, entry.term)}</InspectLink>}
+      questions={[{ type: 'call', call }]}
       folds={[...details, forms !== undefined && { id: 'forms', title: messages.forms, content: forms }]}
     >
       {error !== undefined && <p>{describeApiError(error).text}</p>}

@@ -10,13 +10,8 @@ import styles from './Request.module.css';
 /** A part of the bar that has this share of the time also shows its name. */
 const NAMED_SHARE = 0.4;
 
-/** In ms and exact to the µs, so that the parts visibly add up. */
-export function formatDuration(time: number): string {
-  return `${time / 1000} ms`;
-}
-
 export function DurationCell({ duration }: { readonly duration: number | undefined }) {
-  return <td className={styles.time}>{duration === undefined ? '–' : (duration / 1000).toFixed(3)}</td>;
+  return <td className={styles.time}>{duration === undefined ? '–' : (duration / 1000).toFixed(1)}</td>;
 }
 
 export function Steps({ report }: { readonly report: RequestReport }) {

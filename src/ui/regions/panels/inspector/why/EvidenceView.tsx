@@ -49,7 +49,7 @@ interface EventProps extends Pick<EvidenceProps, 'onSeek'> {
   readonly previous: EventRow | undefined;
 }
 
-/** An action is labelled with its actor, and any other event with the time since the row above. */
+/** An action is labelled with its actor, and any other event with its delay. */
 function Event({ row, previous, onSeek }: EventProps): ReactNode {
   const texts = useWhyTexts();
   const { actors } = useMessages().changes;
@@ -66,11 +66,16 @@ function Event({ row, previous, onSeek }: EventProps): ReactNode {
         aria-current={isCurrent && 'time'}
         onClick={() => onSeek(row.at)}
       >
-        <small>{actor ? actors[actor] : previous && formatDelay(row.at - previous.at)}</small>{' '}
+        <small>{actor ? actors[actor] : previous && formatDelay(delayOfRow(row, previous))}</small>{' '}
         <span>
           {texts.event(row)} {row.entry && <EntryChip {...row.entry} />}
         </span>
       </button>
     </li>
   );
+}
+
+/** A request's timeout counts from the request, and any other event from the row above. */
+function delayOfRow({ at, reason }: EventRow, previous: EventRow): number {
+  return reason.type === 'deadline' || reason.type === 'requestTimer' ? reason.waited : at - previous.at;
 }
