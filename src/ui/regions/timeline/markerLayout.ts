@@ -19,6 +19,8 @@ export interface PlacedMarker extends Marker {
   label?: Label;
   /** Another marker's label needs the place, so this one is drawn only below the row. */
   isCovered?: boolean;
+  /** Its symbol would overlap a more important one, which stands for both. */
+  sharesSymbol?: boolean;
 }
 
 export interface MarkerLayout {
@@ -65,23 +67,43 @@ export function layoutMarkers(markers: readonly Marker[], plot: Plot, row: Label
   drawn.reverse().sort((a, b) => rankOf(b) - rankOf(a));
   if (row === undefined) return { all, drawn };
 
-  const labels: Label[] = [];
-  for (const marker of drawn) {
-    if (isOlderCommand(marker)) break;
-    const isRepeated = drawn.some((other) => other.label?.text === marker.name && areTogether(other, marker));
-    if (marker.isCovered || isRepeated) continue;
-    for (const label of candidateLabels(marker, row)) {
-      if (label.left < plot.left || label.right > row.right || row.pins.some((pin) => overlaps(pin, label, 2))) continue;
-      if (labels.some((other) => overlaps(other, label, CLEARANCE))) continue;
-      const covered = drawn.filter((other) => isInTheWay(other, marker, label));
-      if (!covered.every((other) => other.isCovered || rankOf(other) < rankOf(marker))) continue;
-      for (const other of covered) other.isCovered = true;
-      marker.label = label;
-      labels.push(label);
-      break;
-    }
-  }
+  // The short labels come first, so that a long one does not take the room of a neighbour's.
+  const labelled = drawn.filter((marker) => !isOlderCommand(marker));
+  for (const marker of labelled) placeLabel(marker, marker.shortName ?? marker.name, drawn, plot, row);
+  for (const marker of labelled) if (marker.shortName !== undefined) placeLabel(marker, marker.name, drawn, plot, row);
+  hideOverlappingSymbols(drawn);
   return { all, drawn };
+}
+
+/** Gives the marker this label, if it has room. */
+function placeLabel(marker: PlacedMarker, text: string, drawn: readonly PlacedMarker[], plot: Plot, row: LabelRow): void {
+  const others = drawn.filter((other) => other !== marker);
+  const isRepeated = others.some((other) => other.label !== undefined && other.name === marker.name && areTogether(other, marker));
+  if (marker.isCovered || isRepeated) return;
+  for (const label of candidateLabels(marker, text, row)) {
+    if (label.left < plot.left || label.right > row.right || row.pins.some((pin) => overlaps(pin, label, 2))) continue;
+    if (others.some((other) => other.label !== undefined && overlaps(other.label, label, CLEARANCE))) continue;
+    const covered = others.filter((other) => isInTheWay(other, marker, label));
+    if (!covered.every((other) => other.isCovered || mayCover(marker, other))) continue;
+    for (const other of covered) other.isCovered = true;
+    marker.label = label;
+    return;
+  }
+}
+
+/** Any label may cover a command that has none. Only a violation's may cover a change to the cluster. */
+function mayCover(owner: PlacedMarker, { kind, label }: PlacedMarker): boolean {
+  return label === undefined && (kind === 'command' || (owner.kind === 'violation' && kind !== 'violation'));
+}
+
+/** @param drawn the most important first */
+function hideOverlappingSymbols(drawn: readonly PlacedMarker[]): void {
+  const shown: PlacedMarker[] = [];
+  // A term has only a line.
+  for (const marker of drawn.filter(({ kind, isCovered }) => kind !== 'term' && !isCovered)) {
+    if (shown.some((other) => areTogether(other, marker))) marker.sharesSymbol = true;
+    else shown.push(marker);
+  }
 }
 
 /** Thousands of commands become one row of dots. */
@@ -96,14 +118,12 @@ function thinOut(commands: readonly PlacedMarker[], important: readonly PlacedMa
 }
 
 /** A term's label stands over the term. The others prefer the left, which is the only free side while they are new. */
-function candidateLabels(marker: PlacedMarker, { measure }: LabelRow): readonly Label[] {
-  const { x, kind, name, shortName } = marker;
-  return (shortName === undefined ? [name] : [name, shortName]).flatMap((text) => {
-    const width = measure(text, marker);
-    const after = x + GAPS[kind];
-    const before = x - GAPS[kind] - width;
-    return (kind === 'term' ? [after] : [before, after]).map((left) => ({ text, left, right: left + width }));
-  });
+function candidateLabels(marker: PlacedMarker, text: string, { measure }: LabelRow): readonly Label[] {
+  const { x, kind } = marker;
+  const width = measure(text, marker);
+  const after = x + GAPS[kind];
+  const before = x - GAPS[kind] - width;
+  return (kind === 'term' ? [after] : [before, after]).map((left) => ({ text, left, right: left + width }));
 }
 
 /** A marker that nearly coincides with the label's own is not in the way, as long as it stays clear of the text. */

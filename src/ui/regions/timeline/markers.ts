@@ -34,6 +34,7 @@ export function visibleMarkers(
     time: event.time,
     kind: kindOf(event),
     name: eventName(messages, event),
+    ...shortNameOf(messages, event),
   }));
   return [...termMarkers(messages, bands, span), ...actions, ...violations.filter(isVisible)].sort((a, b) => a.time - b.time);
 }
@@ -42,6 +43,22 @@ export function eventName(messages: Messages, { kind, action, text, members: [me
   if (kind === 'call') return text;
   if (action === undefined) return messages.chrome.memberFailedEvent(nameOf(member));
   return formatAction(messages, action, nameOf).label[0] ?? '';
+}
+
+/** An action on many members names three or more consecutive ones as a range: "crash n1–n5". */
+function shortNameOf(messages: Messages, { action }: TimelineEvent): Pick<Marker, 'shortName'> {
+  if (action?.variant !== 'each') return {};
+  const { members } = action;
+  const firsts = members.filter((member) => !members.includes(member - 1));
+  const lasts = members.filter((member) => !members.includes(member + 1));
+  if (members.length <= 2 * firsts.length) return {};
+  const ranges = firsts.map((first, i) => [...new Set([first, lasts[i] ?? first])].map(nameOf).join('–'));
+  const [shortName = ''] = formatAction(
+    messages,
+    { ...action, members: firsts },
+    (first) => ranges[firsts.indexOf(first)] ?? '',
+  ).label;
+  return { shortName };
 }
 
 /** One marker for each instant at which an invariant was first violated. */

@@ -19,7 +19,7 @@ export function drawMarkers(
   tokens: Tokens,
 ): void {
   for (const marker of markers.toReversed()) {
-    const { x, kind, label, isCovered } = marker;
+    const { x, kind, label, isCovered, sharesSymbol } = marker;
     const colour = colourOf(marker, tokens);
     const top = kind === 'term' ? 8 : 14;
     ctx.globalAlpha = marker.time > playhead ? 0.45 : 1;
@@ -27,7 +27,7 @@ export function drawMarkers(
     ctx.strokeStyle = isDot(marker) ? tokens.text('--text-3') : colour;
     ctx.lineWidth = LINE_WIDTHS[kind];
     ctx.beginPath();
-    ctx.moveTo(x, isCovered ? strip.top : top);
+    ctx.moveTo(x, isCovered || sharesSymbol ? strip.top : top);
     ctx.lineTo(x, strip.bottom);
     ctx.stroke();
     if (isCovered) continue;
@@ -35,6 +35,7 @@ export function drawMarkers(
       ctx.font = labelFont(tokens, marker);
       ctx.fillText(label.text, label.left, 18.2);
     }
+    if (sharesSymbol) continue;
     if (kind === 'violation') drawWarningSign(ctx, x, tokens);
     else if (kind === 'fault') drawCross(ctx, x);
     else if (isDot(marker)) drawDot(ctx, x);

@@ -73,6 +73,17 @@ test('overlapping markers share a label if they have the same name, and otherwis
   expect(labelsOf([marker(200, 'fault', 'partition'), marker(200, 'command', 'get a')])).toHaveLength(2);
 });
 
+test('a label neither covers an action nor takes the room of its label', () => {
+  const term = { ...marker(0, 'term', 'term 2: leader n1'), shortName: 'term 2' };
+  expect(labelsOf([term, marker(110, 'action', 'heal')])).toEqual(['term 2', 'heal']);
+  expect(labelsOf([term, marker(160, 'action', 'heal')], { right: 170 })).toEqual(['term 2', 'heal']);
+});
+
+test('of overlapping symbols, only the most important is drawn', () => {
+  const { all } = layout([marker(200, 'fault', 'crash n1'), marker(204, 'action', 'start n1'), marker(400, 'action', 'heal')]);
+  expect(all.filter(({ sharesSymbol }) => sharesSymbol).map(({ name }) => name)).toEqual(['start n1']);
+});
+
 test('pointing at a label finds its marker, and not one that it covers', () => {
   const { drawn } = layout([marker(170, 'command', 'get a'), marker(200, 'fault', 'partition')]);
   expect(markerAt(drawn, 170, true, 4)?.name).toBe('partition');

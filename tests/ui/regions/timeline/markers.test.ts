@@ -13,10 +13,10 @@ function markersOf(actions: readonly Action[]) {
   return visibleMarkers(ENGLISH, { events, bands: [] }, [], SPAN).map(({ time: _, ...marker }) => marker);
 }
 
-test('Crash all is one marker, and neither it nor a command has a shortened name', () => {
+test('Crash all is one marker with a short name, and a command is never shortened', () => {
   const crashes = [3, 1, 2].map((member): Action => ({ type: 'crash', member }));
   expect(markersOf([...crashes, put(1, 1, 'a-rather-long-key', 'and-a-long-value')])).toEqual([
-    { kind: 'fault', name: 'crash n1, n2, n3' },
+    { kind: 'fault', name: 'crash n1, n2, n3', shortName: 'crash n1–n3' },
     { kind: 'command', name: 'put a-rather-long-key and-a-long-value' },
   ]);
 });
