@@ -2,8 +2,8 @@
 import { expect, type Locator } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
-import { ACTIVE_PANE, advanceBy, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
-import { divider, newSessionButton, openView, phoneTab } from './navigation.ts';
+import { ACTIVE_PANE, advanceBy, boxOf, openPage, ready, runLine, SECOND, typeLine } from './helpers.ts';
+import { closeView, divider, newSessionButton, openView, phoneTab } from './navigation.ts';
 import { pointersOf } from './pointers.ts';
 import { findTextDefects } from './textDefects.ts';
 
@@ -87,6 +87,17 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(keys.first()).not.toHaveText(/job1/);
     await page.mouse.wheel(0, 600);
     await expect(keys.last()).toHaveText('zone');
+    // A version's fields leave the selected bar whole, and a finger reaches what they hide.
+    await grid.getByRole('gridcell').filter({ hasText: 'daily' }).last().click();
+    await expect(selected).toBeInViewport({ ratio: 0.99 });
+    const hiddenPx = () => chart.evaluate((box) => Math.floor(box.scrollHeight - box.clientHeight - box.scrollTop));
+    await expect.poll(hiddenPx).toBeGreaterThan(1);
+    const lastKey = await boxOf(keys.last());
+    await touch.down({ x: lastKey.x, y: lastKey.y });
+    await touch.move({ x: lastKey.x, y: lastKey.y - 200 });
+    await touch.up();
+    await expect.poll(hiddenPx).toBeLessThanOrEqual(1);
+    await page.keyboard.press('Escape');
     await page.setViewportSize({ width: 1280, height: 720 });
     await expect(keys).toHaveCount(keyCount);
   });
@@ -115,6 +126,18 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(chart.locator('[data-request]')).toContainText('--rev=6');
     await runLine(page, 'get zone');
     await expect(chart.locator('[data-request]')).toContainText('get zone');
+  });
+
+  await test.step('a question draws its request', async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await page.locator(ACTIVE_PANE).getByRole('log').getByText('--rev=6').click();
+    await openView(page, 'inspector');
+    await page.getByRole('button', { name: /^Why did “get/ }).click();
+    await expect(page.locator('[data-inspector-view] p[data-why]')).toBeVisible();
+    await ready(page);
+    await expect(chart.locator('[data-request]')).toContainText('--rev=6');
+    await closeView(page, 'inspector');
+    await page.setViewportSize({ width: 1280, height: 720 });
   });
 
   await test.step('a new value of 30 characters is whole', async () => {

@@ -3,6 +3,7 @@ import { isWorkloadCall, type RevisionOrigin } from '../../view/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { NO_STORE_CHOICES } from './arrangement/opened.ts';
 import { isReadOnly } from './stores/activity.ts';
+import { markedCallOf } from './stores/selection.ts';
 
 export function showEntryInLog({ arrangement, selection }: AppServices, { term, index }: RevisionOrigin): void {
   selection.getState().select({ type: 'entry', term, index });
@@ -32,7 +33,7 @@ export function deselectAtNextCommand({ branches, runs, selection }: AppServices
   const { selected } = selection.getState();
   const newestCall = () =>
     run.publishedFrame().calls.findLast(({ id, isBackground }) => !isWorkloadCall(id) && !isBackground)?.id ?? 0;
-  const before = Math.max(selected?.type === 'call' ? selected.call : 0, newestCall());
+  const before = Math.max(markedCallOf({ selected }) ?? 0, newestCall());
   const subscriptions = [run.subscribe(check), branches.subscribe(check)];
   function check(): void {
     const isSelected = selection.getState().selected === selected;

@@ -1,5 +1,6 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { utf8Encode } from '../../../base/index.ts';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
@@ -12,7 +13,7 @@ import { useNamed } from '../../core/useMention.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
 import { StoreChart } from './chart/StoreChart.tsx';
-import { useStoreChart } from './useStoreChart.ts';
+import { drawnItemOf, useStoreChart } from './useStoreChart.ts';
 
 const FOLLOW_REQUEST = {};
 
@@ -47,11 +48,12 @@ export function LiveStoreChart() {
   }, [call, selectedBar]);
 
   // The query reveals a selected entry, unless the window has been scrolled.
-  const entry = useSelection(({ selected }) => (selected?.type === 'entry' ? selected : undefined));
-  useEffect(() => entry && setPosition(FOLLOW_REQUEST), [entry]);
+  const drawn = useSelection(drawnItemOf, shallow);
+  useEffect(() => {
+    if (drawn?.type === 'entry') setPosition(FOLLOW_REQUEST);
+  }, [drawn]);
 
   // Outlives the chart, because a phone's console is on another tab.
-  const drawn = useSelection(({ selected }) => (selected?.type === 'call' ? selected : undefined)) ?? entry;
   useEffect(() => drawn && deselectAtNextCommand(app), [app, drawn]);
 
   const revealBar = (bar: SelectedBar) => {

@@ -1,5 +1,6 @@
 /** Queries the chart's data at the playhead, for the chosen member and the selected or latest request. */
 import { useCallback, useMemo, useRef } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import {
   entryText,
   type Frame,
@@ -13,7 +14,7 @@ import {
 } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, usePageState, useRun, useRunState, useSelection } from '../../core/hooks.ts';
-import type { Selectable } from '../../core/stores/selection.ts';
+import { markedItemOf, type Selectable, type Selection } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 
 /** Real time between two queries while a workload plays. Each of its writes moves every bar. */
@@ -23,7 +24,7 @@ const WORKLOAD_INTERVAL_MS = 500;
 export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   const run = useRun();
   const member = useArrangement((shown) => shown.storeMember);
-  const selected = useSelection((selection) => selection.selected);
+  const selected = useSelection(drawnItemOf, shallow);
   const since = usePageState((page) => page.lessonView?.requestsFrom);
   const { outcomes, predictions } = useDisclosure();
   // Changes when a resumed run has been backfilled.
@@ -66,6 +67,12 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     const known = data && !outcomes ? withoutOutcomes(run.frame(), data) : data;
     return known && !predictions ? withoutPredictions(known) : known;
   }, [run, data, outcomes, predictions]);
+}
+
+/** The request or entry that is selected, or that the selected question is about. */
+export function drawnItemOf({ selected }: Pick<Selection, 'selected'>): Selectable | undefined {
+  const item = markedItemOf(selected);
+  return item?.type === 'call' || item?.type === 'entry' ? item : undefined;
 }
 
 /** 0 for an entry that no client requested. */

@@ -74,7 +74,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
   const data = layout?.data ?? queried;
   useEffect(() => onCapacity?.({ rows, columns }), [onCapacity, rows, columns]);
   const step = (down: number, right: number) => data && onScroll?.(scrollBy(data, scroll, down, right));
-  const gestures = useScrollGestures(space.font, step);
+  const gestures = useScrollGestures(box, space.font, step);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when a bar is selected and when the chart is resized, not on scrolling
   useEffect(() => {

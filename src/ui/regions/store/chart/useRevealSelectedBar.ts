@@ -1,4 +1,4 @@
-/** Scrolls the chart's box just far enough to show the selected bar, if the fields of its version hide more than half of it. */
+/** Scrolls the chart's box just far enough to show the whole selected bar, which the fields of its version may hide. */
 import { type RefObject, useEffect } from 'react';
 import { observeSizes } from '../../../core/rendering/observeSizes.ts';
 
@@ -11,8 +11,6 @@ export function useRevealSelectedBar(box: RefObject<HTMLElement | null>, selecti
       const bar = element.querySelector('[data-bar][aria-selected="true"]')?.getBoundingClientRect();
       if (bar === undefined) return;
       const { top, bottom } = element.getBoundingClientRect();
-      const middle = bar.top + bar.height / 2;
-      if (middle > top && middle < bottom) return;
       element.scrollTop += Math.max(0, bar.bottom - bottom) - Math.max(0, top - bar.top);
     };
     reveal();

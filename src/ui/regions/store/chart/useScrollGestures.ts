@@ -1,5 +1,5 @@
 /** Turns the wheel and touch drags into steps of whole rows and columns. */
-import { type DOMAttributes, useRef } from 'react';
+import { type DOMAttributes, type RefObject, useRef } from 'react';
 import { startDrag, TOUCH_TOLERANCE } from '../../../core/drag.ts';
 import { useLatest } from '../../../core/useLatest.ts';
 
@@ -7,7 +7,11 @@ import { useLatest } from '../../../core/useLatest.ts';
 const STEP = { x: 5, y: 3 };
 
 /** @param font the size of an em, px */
-export function useScrollGestures(font: number, onStep: (rows: number, columns: number) => void): DOMAttributes<HTMLElement> {
+export function useScrollGestures(
+  box: RefObject<HTMLElement | null>,
+  font: number,
+  onStep: (rows: number, columns: number) => void,
+): DOMAttributes<HTMLElement> {
   const remainder = useRef({ x: 0, y: 0 });
   const step = useLatest(onStep);
   const move = (x: number, y: number) => {
@@ -28,7 +32,12 @@ export function useScrollGestures(font: number, onStep: (rows: number, columns: 
       if (press.pointerType === 'mouse') return;
       startDrag(currentTarget, press, {
         tolerance: TOUCH_TOLERANCE,
-        onMove: (event, before) => move(before.clientX - event.clientX, before.clientY - event.clientY),
+        onMove(event, before) {
+          const down = before.clientY - event.clientY;
+          move(before.clientX - event.clientX, down);
+          // A version's fields may hide the end of the box. The browser scrolls there for the wheel, but not for this drag.
+          if (box.current !== null) box.current.scrollTop += down;
+        },
       });
     },
   };
