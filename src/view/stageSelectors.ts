@@ -99,7 +99,12 @@ function refusalLabel(frame: Frame, member: MemberFrame): RoleLabel | undefined 
   for (const candidate of frame.members) {
     const refusal = candidate.health === 'up' ? refusalsOf(frame, candidate).find(({ voter }) => voter === ordinal) : undefined;
     // A member that has found a leader since the refusal is done with that election.
-    if (refusal !== undefined && (leader === 0 || refusal.at >= changedAt) && !isResponseObsolete(frame, member, candidate))
+    if (refusal === undefined || (leader !== 0 && refusal.at < changedAt)) continue;
+    // A rival's pre-votes make a refusal obsolete, and it must stay so when the rival's candidacy discards them.
+    const isOvertaken = frame.members.some(
+      (rival) => rival !== candidate && rival.role === 'candidate' && rival.changedAt > refusal.at,
+    );
+    if (!isOvertaken && !isResponseObsolete(frame, member, candidate))
       return { type: refusal.isAnswered ? 'refused' : 'ignored', name: candidate.name };
   }
   return undefined;
