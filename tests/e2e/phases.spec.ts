@@ -74,4 +74,13 @@ test('after a timeout, the stuck phase leads back to the acknowledgements that t
   await advanceBy(page, 7 * SECOND);
   await phase(page, 'Replicate').click();
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(2);
+
+  await test.step('the mark of a stuck first phase keeps clear of the subject', async () => {
+    await inPage(page, (run) => run.backToLive());
+    await typeLine(page, 'put color red --endpoints=n3:2379');
+    await advanceBy(page, 3 * SECOND);
+    const mark = await boxOf(page.locator('[data-phases="stuck"] > [data-phase="asked"] > [role="img"]'));
+    const subject = await boxOf(page.locator('[data-phases] > b'));
+    expect(mark.x - subject.x - subject.width).toBeGreaterThan(mark.width / 3);
+  });
 });

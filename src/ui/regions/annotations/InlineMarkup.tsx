@@ -32,8 +32,7 @@ export function InlineMarkup({ children: text, decorate = (from, to, render) => 
   });
 }
 
-/** A time stays on one line with its unit. */
-const prose = (part: string): ReactNode => part && <GlossaryText>{part.replace(/(\d) (m?s\b|毫?秒)/g, '$1\u00a0$2')}</GlossaryText>;
+const prose = (part: string): ReactNode => part && <GlossaryText>{part}</GlossaryText>;
 const code = (span: string): ReactNode => span && <code translate="no">{contentOf(span)}</code>;
 
 /** The text without markup, for screen readers and buttons. */
