@@ -7,7 +7,6 @@ import type { NetworkEffect } from '../frame/networkTypes.ts';
 import type { WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import type { Reason } from './reasons.ts';
-import type { PartialAnswer } from './subject.ts';
 
 const MAX_EVIDENCE_EVENTS = 5;
 
@@ -98,7 +97,7 @@ export function defaultSummary([first, ...others]: readonly DatedReason[]): read
 
 /** The dated reasons and the causes, without those that the summary states or that only repeat an action. */
 export function defaultEvidence(
-  { reasons, moreRows = [] }: PartialAnswer,
+  { reasons, moreRows = [] }: { readonly reasons: readonly Reason[]; readonly moreRows?: readonly (EventRow | undefined)[] },
   causes: readonly Reason[],
   summary: readonly Reason[],
 ): Evidence {

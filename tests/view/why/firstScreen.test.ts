@@ -4,6 +4,7 @@
  * @module-tag long
  */
 import { expect, it, vi } from 'vitest';
+import { toId64 } from '../../../src/base/index.ts';
 import { MILLISECOND, SECOND } from '../../../src/sim/index.ts';
 import { answerWhy, explain, headlineQuestion, type WhySubject } from '../../../src/view/index.ts';
 import { clusterStateAt } from '../../../src/view/why/clusterState.ts';
@@ -263,10 +264,10 @@ it('names the shutdown behind a handover', () => {
 
 it('follows a lease to its expiry, without a row on applying', () => {
   const cluster = ledByN1();
-  ask(cluster, { type: 'leaseGrant', id: 7n, ttl: 3 }, [1]);
+  ask(cluster, { type: 'leaseGrant', id: toId64(7n), ttl: 3 }, [1]);
   pass(cluster, 5 * SECOND);
-  const [, , _grant, ...rows] = screen(cluster, { type: 'lease', term: 1, index: 3 }).split('\n');
-  expect(rows).toEqual(['The lease’s TTL ran out.', 'n1 proposed to revoke the lease.']);
+  const rows = screen(cluster, { type: 'lease', term: 1, index: 3 }).split('\n').slice(2);
+  expect(rows).toEqual(['lease grant', 'The lease’s TTL ran out.', 'n1 proposed to revoke the lease.']);
 });
 
 it('looks for no cause while a leader has a quorum without one voter', () => {

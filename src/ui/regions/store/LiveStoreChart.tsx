@@ -54,7 +54,8 @@ export function LiveStoreChart() {
   }, [drawn]);
 
   // Outlives the chart, because a phone's console is on another tab.
-  useEffect(() => drawn && deselectAtNextCommand(app), [app, drawn]);
+  const drawnSelection = useSelection((selection) => drawnItemOf(selection) && selection.selected);
+  useEffect(() => drawnSelection && deselectAtNextCommand(app), [app, drawnSelection]);
 
   const revealBar = (bar: SelectedBar) => {
     if (bar !== outdatedBar.current) setPosition({ reveal: { key: bar.key, revision: bar.modRevision } });

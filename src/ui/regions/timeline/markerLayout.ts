@@ -67,10 +67,11 @@ export function layoutMarkers(markers: readonly Marker[], plot: Plot, row: Label
   drawn.reverse().sort((a, b) => rankOf(b) - rankOf(a));
   if (row === undefined) return { all, drawn };
 
-  // The short labels come first, so that a long one does not take the room of a neighbour's.
-  const labelled = drawn.filter((marker) => !isOlderCommand(marker));
+  // The short labels come first, so that a long one does not take the room of a neighbour's. A command gets what is left.
+  const labelled = drawn.filter(({ kind }) => kind !== 'command');
   for (const marker of labelled) placeLabel(marker, marker.shortName ?? marker.name, drawn, plot, row);
   for (const marker of labelled) if (marker.shortName !== undefined) placeLabel(marker, marker.name, drawn, plot, row);
+  if (newestCommand !== undefined) placeLabel(newestCommand, newestCommand.name, drawn, plot, row);
   hideOverlappingSymbols(drawn);
   return { all, drawn };
 }
@@ -91,7 +92,7 @@ function placeLabel(marker: PlacedMarker, text: string, drawn: readonly PlacedMa
   }
 }
 
-/** Any label may cover a command that has none. Only a violation's may cover a change to the cluster. */
+/** Any label may cover a command. Only a violation's may cover a change to the cluster, and only one without a label. */
 function mayCover(owner: PlacedMarker, { kind, label }: PlacedMarker): boolean {
   return label === undefined && (kind === 'command' || (owner.kind === 'violation' && kind !== 'violation'));
 }

@@ -77,6 +77,7 @@ test('a label neither covers an action nor takes the room of its label', () => {
   const term = { ...marker(0, 'term', 'term 2: leader n1'), shortName: 'term 2' };
   expect(labelsOf([term, marker(110, 'action', 'heal')])).toEqual(['term 2', 'heal']);
   expect(labelsOf([term, marker(160, 'action', 'heal')], { right: 170 })).toEqual(['term 2', 'heal']);
+  expect(labelsOf([term, marker(110, 'command', 'get a')])).toEqual(['term 2: leader n1']);
 });
 
 test('of overlapping symbols, only the most important is drawn', () => {

@@ -14,6 +14,6 @@ export function useRevealSelectedBar(box: RefObject<HTMLElement | null>, selecti
       element.scrollTop += Math.max(0, bar.bottom - bottom) - Math.max(0, top - bar.top);
     };
     reveal();
-    return observeSizes([element], reveal);
+    return observeSizes([element, ...element.children], reveal);
   }, [box, selection]);
 }

@@ -22,6 +22,7 @@ import { Code, Field, Fields, InspectLink, Note } from '../parts/parts.tsx';
 import { RevisionLink } from '../parts/RevisionLink.tsx';
 import styles from '../parts/views.module.css';
 import { TxnOutcome } from '../txn/Txn.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { conflictingTerms, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
@@ -45,7 +46,7 @@ export function EntryView({ term, index }: LogPosition) {
     <InspectorView
       title={title}
       subtitle={command}
-      questions={[{ type: 'entry', term, index }]}
+      questions={<WhyLink subject={{ type: 'entry', term, index }} />}
       folds={[
         report.txn !== undefined && { id: 'txn', title: messages.txn.title, content: <TxnOutcome txn={report.txn} /> },
         {

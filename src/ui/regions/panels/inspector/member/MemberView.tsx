@@ -21,6 +21,7 @@ import { Field, Fields, Section } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { ValueField } from '../parts/Value.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { ProgressDetails, ProgressTable } from './ProgressTable.tsx';
 import { Timers } from './Timers.tsx';
 
@@ -41,7 +42,7 @@ function StoppedMember({ shown }: { readonly shown: MemberFrame }) {
     <InspectorView
       title={shown.name}
       subtitle={stage[shown.health === 'threw' ? 'threw' : (stopLabelOf(shown)?.type ?? idleState(shown))]}
-      questions={[{ type: 'role', member }]}
+      questions={<WhyLink subject={{ type: 'role', member }} />}
     >
       <p>{texts.down}</p>
       <Removal shown={shown} />
@@ -79,10 +80,12 @@ function RunningMember({ shown, state, playhead }: RunningProps) {
     <InspectorView
       title={shown.name}
       subtitle={texts.summary(role, term, state.isPaused)}
-      questions={[
-        { type: 'role', member },
-        { type: 'term', member },
-      ]}
+      questions={
+        <>
+          <WhyLink subject={{ type: 'role', member }} />
+          <WhyLink subject={{ type: 'term', member }} />
+        </>
+      }
       folds={[
         hasFollowers && { id: 'progress', title: texts.progress, content: <ProgressDetails peers={peers} /> },
         { id: 'disk', title: texts.disk, content: <Disk state={state} /> },

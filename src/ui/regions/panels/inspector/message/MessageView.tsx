@@ -7,6 +7,7 @@ import { Pending } from '../parts/Pending.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { MemberLink } from '../parts/Value.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { EtcdFields, MessageFields } from './MessageFields.tsx';
 import { Delivery } from './MessageHandling.tsx';
@@ -32,7 +33,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
         </>
       }
       links={<ResponseLink message={message} playhead={playhead} />}
-      questions={[{ type: 'flight', flight, sentAt }]}
+      questions={<WhyLink subject={{ type: 'flight', flight, sentAt }} />}
       folds={[
         { id: 'fields', title: texts.fields, content: <EtcdFields message={message} /> },
         { id: 'delivery', title: texts.delivery, content: <Delivery message={message} playhead={playhead} /> },

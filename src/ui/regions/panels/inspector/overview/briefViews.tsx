@@ -22,6 +22,7 @@ import { useFollowCause } from '../parts/useFollowCause.ts';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { FlightList } from './Overview.tsx';
 
 export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
@@ -140,7 +141,7 @@ export function RevisionView({ revision }: { readonly revision: number }) {
   return (
     <InspectorView
       title={texts.title(revision)}
-      questions={origin ? [{ type: 'entry', term: origin.term, index: origin.index }] : []}
+      questions={origin && <WhyLink subject={{ type: 'entry', term: origin.term, index: origin.index }} />}
     >
       <p>{texts.definition}</p>
       <Section title={texts.origin}>

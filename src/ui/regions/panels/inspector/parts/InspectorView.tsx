@@ -1,9 +1,7 @@
 /** The frame of every view of the inspector: a title, the main content, and a footer with links and folds. */
 import { createContext, type ReactNode, useContext, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { WhySubject } from '../../../../../view/index.ts';
 import { useArrangement } from '../../../../core/hooks.ts';
-import { WhyLink } from '../why/WhyLink.tsx';
 import styles from './InspectorView.module.css';
 import { Section } from './parts.tsx';
 
@@ -29,13 +27,13 @@ interface InspectorViewProps {
   readonly initialFold?: string | undefined;
   /** What follows the folds' buttons, such as a citation or buttons that change the run. */
   readonly trailing?: ReactNode;
-  /** Each links to its answer. The links arrive late and change their text, so they end the footer, where they move nothing. */
-  readonly questions?: readonly WhySubject[];
+  /** Links to answers. They arrive late and change their text, so they end the footer, where they move nothing. */
+  readonly questions?: ReactNode;
   readonly children?: ReactNode;
 }
 
 export function InspectorView(props: InspectorViewProps) {
-  const { title, subtitle, links, folds = [], initialFold, trailing, questions = [], children } = props;
+  const { title, subtitle, links, folds = [], initialFold, trailing, questions, children } = props;
   const slot = useContext(TitleSlot);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
   const [openId, setOpenId] = useState(initialFold);
@@ -75,9 +73,7 @@ export function InspectorView(props: InspectorViewProps) {
           {links}
           {!isMaximized && foldButtons}
           {trailing}
-          {questions.map((subject) => (
-            <WhyLink key={subject.type} subject={subject} />
-          ))}
+          {questions}
         </div>
       </div>
       {opened.length > 0 && (

@@ -14,6 +14,7 @@ import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Code, InspectLink } from '../parts/parts.tsx';
 import { TxnOutcome } from '../txn/Txn.tsx';
+import { WhyLink } from '../why/WhyLink.tsx';
 import { PhaseTable } from './PhaseTable.tsx';
 import { RequestFormSections } from './RequestFormSections.tsx';
 import { Steps } from './Steps.tsx';
@@ -66,7 +67,7 @@ export function RequestView({ call }: { readonly call: number }) {
       title={title}
       subtitle={<span data-request-state={state}>{messages.state[state](duration(total))}</span>}
       links={entry && <InspectLink item={{ type: 'entry', ...entry }}>{entryMessages.title(entry.index, entry.term)}</InspectLink>}
-      questions={[{ type: 'call', call }]}
+      questions={<WhyLink subject={{ type: 'call', call }} />}
       folds={[...details, forms !== undefined && { id: 'forms', title: messages.forms, content: forms }]}
     >
       {error !== undefined && <p>{describeApiError(error).text}</p>}
