@@ -165,7 +165,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     clicks: [...viewControls(page, 'inspector'), election],
     byKeyboard: () => fromOverview(election),
     async expectAnswer() {
-      await expect(inspector.getByRole('row', { name: /^n2 .* later/ })).toBeInViewport();
+      await expect(inspector.getByRole('row', { name: /^n2 .* after n\d/ })).toBeInViewport();
       await button('All causes').click();
       await button('Why did n3 win term 2 and not n2?').click();
       await expect(inspector.getByText(/n3 timed out before n2.*n2’s timer/)).toBeInViewport();
