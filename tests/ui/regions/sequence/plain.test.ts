@@ -112,6 +112,15 @@ describe('the plain sequence diagram', () => {
     expect(words.filter((word) => word.startsWith('candidate'))).toEqual(['candidate, T2', 'candidate, T2']);
   });
 
+  it('labels a crash where it happened, and not further along its band', async () => {
+    const run = await DIAGRAM_RUNS.crash();
+    for (const size of SIZES) {
+      const input = inputOf(run, size);
+      const label = textsOf(input).find(({ text }) => text === 'crash n3');
+      expect(label?.x, `${size.width} px`).toBeLessThan(layoutSequence(input).plot.x + 6 * size.fontSize);
+    }
+  });
+
   it('exports the labels that the screen has', async () => {
     const input = inputOf(await DIAGRAM_RUNS.crash());
     const svg = toSvg(toDisplayList(input, { plain: '500 14px a', bold: '600 14px a', mono: '400 14px a' }, 'title'), [], 1280);

@@ -155,6 +155,9 @@ export function createSegmentLookup({ segments, range }: LayoutContext): (lane: 
   return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time);
 }
 
+/** Further along its band, a label such as "crash n4" would suggest a later moment. */
+const MAX_FAULT_ANCHORS = 4;
+
 /** A lasting fault is a band over the lanes that it affects. Its start, and every other fault or repair, is a vertical line. */
 export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[]): void {
   const { index, range, plot, pitch, palette, layers, fontSize, scale } = context;
@@ -180,7 +183,8 @@ export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[
       layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.12 });
     const end = to > context.live ? plot.x + plot.width : x + width;
     const besideLanes = [-1, 1].flatMap((side) => ys.map((y) => y + side * 1.25 * fontSize));
-    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end)), ...anchorsAt(x, besideLanes)];
+    const onLanes = ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end).slice(0, MAX_FAULT_ANCHORS));
+    const anchors = [...onLanes, ...anchorsAt(x, besideLanes)];
     context.labelRequests.push({
       texts: context.labels.action(description),
       anchors,
