@@ -83,4 +83,10 @@ test('after a timeout, the stuck phase leads back to the acknowledgements that t
     const subject = await boxOf(page.locator('[data-phases] > b'));
     expect(mark.x - subject.x - subject.width).toBeGreaterThan(mark.width / 3);
   });
+
+  await test.step('the text of a change keeps clear of the button in the corner of the list', async () => {
+    const text = await boxOf(page.locator('[data-region="changes"] [role="option"] > span:nth-child(2)').last());
+    const button = await boxOf(page.getByRole('button', { name: 'Maximize the list of changes' }));
+    expect(text.x + text.width).toBeLessThanOrEqual(button.x);
+  });
 });

@@ -1,8 +1,9 @@
-/** The random user, with one seed for each kind of URL. */
+/** The random user, with one seed for each kind of URL, and replays of what it has found. */
 import { test as base, expect } from '@playwright/test';
 import { PROPERTY_SEED, scaled } from '../scale.ts';
 import { randomSteps, URLS_BY_KIND } from './randomUser/chooseSteps.ts';
 import { serveBuild } from './randomUser/serveBuild.ts';
+import type { Step } from './randomUser/steps.ts';
 import { describeFindings, visit } from './randomUser/visit.ts';
 
 const STEP_COUNT = scaled(16);
@@ -17,6 +18,16 @@ const test = base.extend<{ buildUrl: string }>({
 });
 
 const FIRST_SEED = (PROPERTY_SEED - 1) * URLS_BY_KIND.length;
+
+test('the mark of a failed phase keeps clear of the phase before it', async ({ browser, buildUrl }) => {
+  const steps: Step[] = [
+    ['resize', 901, 584],
+    ['open', '?scene=splitVote'],
+  ];
+  const result = await visit(browser, buildUrl, () => steps.shift());
+  expect(result.findings, describeFindings(result)).toEqual([]);
+  expect(result.steps).toHaveLength(2);
+});
 
 for (const seed of URLS_BY_KIND.map((_, kind) => FIRST_SEED + kind))
   test(`the random user finds nothing with seed ${seed}`, async ({ browser, buildUrl }) => {

@@ -41,3 +41,8 @@ test('the first forced member logs that it has rejected the second', () => {
   const warnings = linesAt(history, 1, history.run.kernel.now).filter(({ level }) => level === 'warn');
   expect(warnings.at(-1)?.message).toBe('rejected stream from remote peer because it was removed');
 });
+
+test('the second forced member logs why it has exited', () => {
+  const { history } = playCase([...FORCED_N1, force(2), 'wait 1']);
+  expect(linesAt(history, 2, history.run.kernel.now).at(-1)?.message).toBe('data-dir used by this member must be removed');
+});
