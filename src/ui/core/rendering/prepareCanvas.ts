@@ -19,8 +19,8 @@ export interface Canvas<Context> {
 export function prepareCanvas<Context extends ClearableContext = CanvasRenderingContext2D>(
   canvas: Canvas<NoInfer<Context>> | null,
   { width, height, pixelRatio }: CanvasSize,
+  context: Context | null | undefined = canvas?.getContext('2d'),
 ): Context | undefined {
-  const context = canvas?.getContext('2d');
   if (canvas === null || context == null) return undefined;
   const pixelWidth = Math.round(width * pixelRatio);
   const pixelHeight = Math.round(height * pixelRatio);

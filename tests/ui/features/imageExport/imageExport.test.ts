@@ -59,7 +59,10 @@ describe('the recording canvas', () => {
   /** Records the stage painter's output at a device pixel ratio of 2. */
   const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly DisplayItem[] => {
     const recorder = createCanvasRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
-    const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
+    // In Firefox, a transferred canvas gives its context only once.
+    const contexts = [recorder.context];
+    const getContext = () => contexts.pop() ?? expect.unreachable('a second getContext');
+    const painter = createPainter({ width: 0, height: 0, getContext } satisfies Paintable);
     painter.setOptions({ layout, colours, barriers: [], shaded: [], highlighted: 0, paused: [], drawn: DEFAULT_DRAWN, scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
     painter.update({ flights: { changed: flights, removed: [] }, members: quietFrame(5, 1).members });

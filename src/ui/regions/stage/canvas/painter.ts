@@ -19,6 +19,8 @@ export interface StagePainter {
 export type Paintable = Canvas<StagePen>;
 
 export function createPainter(canvas: Paintable): StagePainter {
+  // Firefox throws if a worker asks a transferred canvas for its context a second time.
+  const context = canvas.getContext('2d');
   let options: PaintOptions | undefined;
   let palette: StagePalette | undefined;
   let state: CanvasState = { flights: [], cut: [], members: [], rings: [] };
@@ -37,7 +39,7 @@ export function createPainter(canvas: Paintable): StagePainter {
     paint(time) {
       if (options === undefined || palette === undefined) return;
       const { layout, barriers, colours, drawn, shaded, highlighted, paused, scale } = options;
-      const pen = prepareCanvas<StagePen>(canvas, { ...layout.box, pixelRatio: scale });
+      const pen = prepareCanvas(canvas, { ...layout.box, pixelRatio: scale }, context);
       if (pen === undefined) return;
       const rings = state.rings.filter(
         ({ ordinal, isLeader }) => (isLeader ? drawn.quorum : drawn.timers) && !paused.includes(ordinal),
