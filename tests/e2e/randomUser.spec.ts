@@ -19,15 +19,29 @@ const test = base.extend<{ buildUrl: string }>({
 
 const FIRST_SEED = (PROPERTY_SEED - 1) * URLS_BY_KIND.length;
 
-test('the mark of a failed phase keeps clear of the phase before it', async ({ browser, buildUrl }) => {
-  const steps: Step[] = [
+const REPLAYS: Record<string, readonly Step[]> = {
+  'the mark of a failed phase keeps clear of the phase before it': [
     ['resize', 901, 584],
     ['open', '?scene=splitVote'],
-  ];
-  const result = await visit(browser, buildUrl, () => steps.shift());
-  expect(result.findings, describeFindings(result)).toEqual([]);
-  expect(result.steps).toHaveLength(2);
-});
+  ],
+  'the header of the companion fits above the editor of a note': [
+    ['resize', 1224, 540],
+    ['open', '?seed=1'],
+    ['click', 'button Learn'],
+    ['click', 'button Article companion “Etcd入门使用”'],
+    ['click', 'button Start at topic 1'],
+    ['click', 'button Detailed'],
+    ['click', 'button Add a note or question'],
+  ],
+};
+
+for (const [title, steps] of Object.entries(REPLAYS))
+  test(title, async ({ browser, buildUrl }) => {
+    const remaining = [...steps];
+    const result = await visit(browser, buildUrl, () => remaining.shift());
+    expect(result.findings, describeFindings(result)).toEqual([]);
+    expect(result.steps).toHaveLength(steps.length);
+  });
 
 for (const seed of URLS_BY_KIND.map((_, kind) => FIRST_SEED + kind))
   test(`the random user finds nothing with seed ${seed}`, async ({ browser, buildUrl }) => {

@@ -53,14 +53,18 @@ export const DesktopLayout = memo(function DesktopLayout() {
   );
 });
 
-/** The task has a column of its own, or in a narrow window a row above the other columns. */
+/**
+ * The task has a column of its own, or in a narrow window a row above the other columns. In the column, the editor of a note
+ * replaces a step's text and its buttons.
+ */
 const Task = memo(function Task({ hasHeadline }: { readonly hasHeadline: boolean }) {
-  const isColumn = useArrangement(({ desktop }) => desktop.text === 'task');
+  const text = useArrangement(({ desktop }) => desktop.text);
+  const isColumn = text === 'task';
   const hasTask = useArrangement((shown) => shown.hasTask);
   return (
     <TextFormContext value={isColumn ? 'column' : 'wide'}>
       <section className={styles.task} data-has-task={hasTask || undefined}>
-        <LessonHeader>{!isColumn && <LessonNavigation />}</LessonHeader>
+        <LessonHeader>{text === undefined && <LessonNavigation />}</LessonHeader>
         <div className={styles.taskText} data-region="task">
           <TaskText />
         </div>
