@@ -1,7 +1,7 @@
 /** The row of phases leads back through a put and an election, and fits its box. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, boxOf, inPage, openPage, runLine, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, boxOf, inPage, openPage, openUnseeded, runLine, SECOND, typeLine } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
@@ -89,4 +89,16 @@ test('after a timeout, the stuck phase leads back to the acknowledgements that t
     const button = await boxOf(page.getByRole('button', { name: 'Maximize the list of changes' }));
     expect(text.x + text.width).toBeLessThanOrEqual(button.x);
   });
+});
+
+test('the phases of a forwarded put fit in the narrowest column of a lesson', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 560 });
+  await openUnseeded(page, './?lesson=L25');
+  await page.getByRole('button', { name: /^Link n2–n3/ }).press('Enter');
+  await typeLine(page, 'put color blue --endpoints=n3:2379');
+  await advanceBy(page, SECOND);
+  await expect(phase(page, 'Forward')).toBeVisible();
+  const last = await boxOf(phase(page, 'Apply and reply'));
+  const headline = await boxOf(page.locator('[data-region="statement"]'));
+  expect(last.x + last.width).toBeLessThanOrEqual(headline.x + headline.width + 1);
 });
