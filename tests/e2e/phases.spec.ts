@@ -91,14 +91,27 @@ test('after a timeout, the stuck phase leads back to the acknowledgements that t
   });
 });
 
+async function expectPhasesToFit(page: Page) {
+  await expect(phase(page, 'Forward')).toBeVisible();
+  const last = await boxOf(phase(page, 'Apply and reply'));
+  const headline = await boxOf(page.locator('[data-region="statement"]'));
+  expect(last.x + last.width).toBeLessThanOrEqual(headline.x + headline.width + 1);
+}
+
 test('the phases of a forwarded put fit in the narrowest column of a lesson', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 560 });
   await openUnseeded(page, './?lesson=L25');
   await page.getByRole('button', { name: /^Link n2–n3/ }).press('Enter');
   await typeLine(page, 'put color blue --endpoints=n3:2379');
   await advanceBy(page, SECOND);
-  await expect(phase(page, 'Forward')).toBeVisible();
-  const last = await boxOf(phase(page, 'Apply and reply'));
-  const headline = await boxOf(page.locator('[data-region="statement"]'));
-  expect(last.x + last.width).toBeLessThanOrEqual(headline.x + headline.width + 1);
+  await expectPhasesToFit(page);
+});
+
+test('the phases of a forwarded put fit on a phone in landscape', async ({ page }) => {
+  await openPage(page, { seed: 7 });
+  await actionButton(page, 'put').click();
+  await advanceBy(page, SECOND / 1000);
+  await page.setViewportSize({ width: 640, height: 360 });
+  await expect(page.locator('[data-region="statement"]')).toHaveAttribute('data-form', 'compact');
+  await expectPhasesToFit(page);
 });

@@ -32,7 +32,14 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
     </Button>
   );
   // The top bar or the playback bar has the same button.
-  if (!atLive) return open && <Button onClick={() => runs.getState().run.backToLive()}>{messages.backToLive}</Button>;
+  if (!atLive)
+    return (
+      open && (
+        <Button className={styles.back} onClick={() => runs.getState().run.backToLive()}>
+          {messages.backToLive}
+        </Button>
+      )
+    );
   if (tab.begun !== '') return button(messages.stop, () => shell?.interrupt(), messages.discardLabel);
   if (tab.session.running !== undefined)
     return (
