@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, openUnseeded, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton } from './navigation.ts';
+import { actionButton, backToLessonButton } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const phase = (page: Page, name: string) => page.locator('[data-phases]').getByRole('button', { name });
@@ -101,7 +101,11 @@ async function expectPhasesToFit(page: Page) {
 test('the phases of a forwarded put fit in the narrowest column of a lesson', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 560 });
   await openUnseeded(page, './?lesson=L25');
-  await page.getByRole('button', { name: /^Link n2–n3/ }).press('Enter');
+  // A press hands the cluster to the user only once the lesson has started.
+  await expect(async () => {
+    await page.getByRole('button', { name: /^Link n2–n3/ }).press('Enter');
+    await expect(backToLessonButton(page)).toBeVisible({ timeout: 2000 });
+  }).toPass();
   await typeLine(page, 'put color blue --endpoints=n3:2379');
   await advanceBy(page, SECOND);
   await expectPhasesToFit(page);
