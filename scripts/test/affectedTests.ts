@@ -66,12 +66,24 @@ export function buildGraph(modules: ReadonlyMap<string, string>): DependencyGrap
 
 export function affectedTests(graph: DependencyGraph, changed: readonly string[]): readonly string[] {
   if (changed.some((file) => CONFIGURATION.test(file) || isUnknown(graph, file))) return graph.tests;
-  const reached = new Set(changed);
-  // The iteration also visits the files that it adds.
-  for (const file of reached) {
-    for (const dependent of namesOf(file).flatMap((name) => graph.dependents.get(name) ?? [])) reached.add(dependent);
-  }
+  const reached = reachedFrom(graph, changed);
   return reached.has(SETUP) ? graph.tests : graph.tests.filter((file) => reached.has(file));
+}
+
+/** The files themselves, and all that depend on them through files that `isFollowed` accepts. */
+export function reachedFrom(
+  graph: DependencyGraph,
+  files: readonly string[],
+  isFollowed: (file: string) => boolean = () => true,
+): ReadonlySet<string> {
+  const reached = new Set(files);
+  // The iteration also visits the files that it adds.
+  for (const file of reached) for (const dependent of dependentsOf(graph, file).filter(isFollowed)) reached.add(dependent);
+  return reached;
+}
+
+export function dependentsOf({ dependents }: DependencyGraph, file: string): readonly string[] {
+  return namesOf(file).flatMap((name) => dependents.get(name) ?? []);
 }
 
 function isUnknown({ dependents }: DependencyGraph, file: string): boolean {

@@ -1,6 +1,8 @@
 /** Reads the JSON reports of Vitest and Playwright. A test that was skipped or retried counts as failed. */
 import { relative } from 'node:path';
 
+export const BROWSER_TESTS = 'tests/e2e';
+
 export interface Tally {
   readonly passed: number;
   readonly failed: number;
@@ -10,6 +12,8 @@ export interface TestResult {
   /** The name by which its runner can repeat the test: a file for Vitest, and a line of `--test-list` for Playwright. */
   readonly name: string;
   readonly hasPassed: boolean;
+  readonly file: string;
+  readonly durationMs: number;
 }
 
 /** The tests that are tagged `long`, the others, or both. */
@@ -18,7 +22,7 @@ export type UnitSelection = 'long' | 'quick' | 'all';
 interface VitestFile {
   readonly name: string;
   readonly status: string;
-  readonly assertionResults: readonly { readonly status: string; readonly tags: readonly string[] }[];
+  readonly assertionResults: readonly { readonly status: string; readonly tags: readonly string[]; readonly duration?: number }[];
 }
 
 /** The report also lists the tests that the selection excluded. */
@@ -29,32 +33,49 @@ export function readVitestReport(report: string, selection: UnitSelection): read
     const selected = file.assertionResults.filter(
       ({ tags }) => selection === 'all' || tags.includes('long') === (selection === 'long'),
     );
-    const results = selected.map(({ status }) => ({ name, hasPassed: status === 'passed' }));
+    const resultOf = (hasPassed: boolean, durationMs = 0): TestResult => ({ name, hasPassed, file: name, durationMs });
+    const results = selected.map(({ status, duration }) => resultOf(status === 'passed', duration));
     // A file can also fail while it loads, or in a hook.
-    if (file.status === 'failed' && results.every(({ hasPassed }) => hasPassed)) results.push({ name, hasPassed: false });
+    if (file.status === 'failed' && results.every(({ hasPassed }) => hasPassed)) results.push(resultOf(false));
     return results;
   });
+}
+
+interface PlaywrightTest {
+  readonly projectName: string;
+  readonly status: string;
+  readonly results: readonly { readonly duration: number }[];
 }
 
 interface PlaywrightSuite {
   readonly title: string;
   readonly suites?: readonly PlaywrightSuite[];
-  readonly specs: readonly {
-    readonly title: string;
-    readonly tests: readonly { readonly projectName: string; readonly status: string }[];
-  }[];
+  readonly specs: readonly { readonly title: string; readonly tests: readonly PlaywrightTest[] }[];
 }
 
 export function readPlaywrightReport(report: string): readonly TestResult[] {
   const files: readonly PlaywrightSuite[] = JSON.parse(report).suites;
-  return files.flatMap((file) => resultsOfSuite(file, file.title));
+  return files.flatMap((file) => resultsOfSuite(file, file.title, `${BROWSER_TESTS}/${file.title}`));
 }
 
-function resultsOfSuite({ specs, suites = [] }: PlaywrightSuite, path: string): readonly TestResult[] {
+function resultsOfSuite({ specs, suites = [] }: PlaywrightSuite, path: string, file: string): readonly TestResult[] {
   const own = specs.flatMap(({ title, tests }) =>
-    tests.map(({ projectName, status }) => ({ name: `[${projectName}] › ${path} › ${title}`, hasPassed: status === 'expected' })),
+    tests.map(({ projectName, status, results }) => ({
+      name: `[${projectName}] › ${path} › ${title}`,
+      hasPassed: status === 'expected',
+      file,
+      durationMs: results[0]?.duration ?? 0,
+    })),
   );
-  return [...own, ...suites.flatMap((suite) => resultsOfSuite(suite, `${path} › ${suite.title}`))];
+  return [...own, ...suites.flatMap((suite) => resultsOfSuite(suite, `${path} › ${suite.title}`, file))];
+}
+
+/** Returns a line for each of the files whose tests took longest in sum. Tests overlap, so the sums exceed the elapsed time. */
+export function slowestFiles(results: readonly TestResult[], count: number): readonly string[] {
+  const durations = new Map<string, number>();
+  for (const { file, durationMs } of results) durations.set(file, (durations.get(file) ?? 0) + durationMs);
+  const ranked = [...durations].sort(([, a], [, b]) => b - a);
+  return ranked.slice(0, count).map(([file, durationMs]) => `${(durationMs / 1000).toFixed(1).padStart(7)} s  ${file}`);
 }
 
 /** A runner that exits non-zero or runs no tests counts as one failure, even if no test failed. */

@@ -1,5 +1,6 @@
 /**
- * Runs one suite. The last line is the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
+ * Runs one suite, and lists its slowest files. The last line is the total, `N passed, N failed`; a skipped test counts as failed.
+ * Exits non-zero on any failure.
  *
  *     npm test               types, lint, imports, the build, the tests not tagged `long`, and the browser tests
  *                            tagged `@main-flow`
@@ -7,13 +8,15 @@
  *       -- --shard 2/3       only the second of three parts
  *       -- --failed          only the unit test files and browser tests that failed when they last ran
  *     npm run test:quick     `npm test` without the build, the browser and the lint rule noFloatingPromises, which infers types
- *     npm run test:affected  imports, and the unit and simulation tests that the uncommitted changes can reach
+ *     npm run test:affected  imports, the unit and simulation tests that the uncommitted changes can reach, and the browser
+ *                            tests of the changed parts of the page
  *       -- COMMIT            the changes since that commit instead
  */
 import { parseArgs } from 'node:util';
+import { affectedSpecs, specsAmong } from './affectedSpecs.ts';
 import { affectedTests, buildGraph, changedFiles, readModules } from './affectedTests.ts';
 import { obtainChromium } from './findChromium.ts';
-import type { Tally } from './reports.ts';
+import { slowestFiles, type Tally } from './reports.ts';
 import { browserStep, checkStep, failuresPath, readFailures, type Step, testFiles, unitStep } from './steps.ts';
 
 /**
@@ -25,6 +28,7 @@ type Stage = readonly (readonly Step[])[];
 const TSX = 'node_modules/tsx/dist/cli.mjs';
 /** The tag of tests/e2e/fixtures.ts. */
 const MAIN_FLOW = '@main-flow';
+const SLOWEST_FILES_PER_STEP = 10;
 
 const IMPORTS = checkStep('imports', [TSX, 'scripts/checks/checkImports.ts']);
 const BUILD = checkStep(
@@ -81,14 +85,17 @@ function affectedSuite(args: readonly string[]): readonly Stage[] {
   const [commit = 'HEAD', ...others] = args;
   if (others.length > 0 || commit.startsWith('-')) throw new Error('usage: npm run test:affected -- [COMMIT]');
   const changed = changedFiles('.', commit);
-  const graph = buildGraph(readModules('.'));
+  const modules = readModules('.');
+  const graph = buildGraph(modules);
   const files = affectedTests(graph, changed);
-  console.log(
-    `Files changed since ${commit}: ${changed.length}. Test files that they can reach: ${files.length} of ${graph.tests.length}.`,
-  );
-  // Vitest would take an empty list of files to mean all of them.
+  const specs = affectedSpecs(graph, specsAmong(modules), changed);
+  console.log(`Files changed since ${commit}: ${changed.length}.`);
+  console.log(`Test files that they can reach: ${files.length} of ${graph.tests.length}. Browser test files: ${specs.length}.`);
+  // Both runners would take an empty list of files to mean all of them.
   const tests = files.length === 0 ? [] : [unitStep('affected', 'all', files)];
-  return [[[IMPORTS], tests]];
+  if (specs.length === 0) return [[[IMPORTS], tests]];
+  setUpChromium();
+  return [[[IMPORTS, BUILD], tests], [[browserStep('page', specs, { ETCDSCOPE_BUILT: '1' })]]];
 }
 
 /** Runs before the first test, so that a question about `sudo` does not wait for a user who has walked away. */
@@ -114,6 +121,7 @@ function chooseSuite([suite, ...args]: readonly string[]): readonly Stage[] {
 async function runSuite(stages: readonly Stage[]): Promise<void> {
   const tallies: Tally[] = [];
   const lines: string[] = [];
+  const rankings: string[] = [];
   const runAll = async (steps: readonly Step[]) => {
     for (const step of steps) await runOne(step);
   };
@@ -122,8 +130,9 @@ async function runSuite(stages: readonly Stage[]): Promise<void> {
   const runOne = async ({ name, run }: Step) => {
     console.log(`\n── ${++started}/${count} ${name}`);
     const start = performance.now();
-    const tally = await run();
+    const { results, ...tally } = await run();
     tallies.push(tally);
+    if (results.length > 0) rankings.push(`\nSlowest files (${name}):`, ...slowestFiles(results, SLOWEST_FILES_PER_STEP));
     const seconds = ((performance.now() - start) / 1000).toFixed(1);
     const verdict = tally.failed === 0 ? 'ok    ' : 'FAILED';
     lines.push(`${verdict} ${name.padEnd(10)} ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
@@ -131,7 +140,7 @@ async function runSuite(stages: readonly Stage[]): Promise<void> {
   for (const lists of stages) await Promise.all(lists.map(runAll));
   const passed = tallies.reduce((total, tally) => total + tally.passed, 0);
   const failed = tallies.reduce((total, tally) => total + tally.failed, 0);
-  console.log(`\n${lines.join('\n')}\n\n${passed} passed, ${failed} failed`);
+  console.log([...rankings, '', ...lines, '', `${passed} passed, ${failed} failed`].join('\n'));
   if (failed > 0) process.exitCode = 1;
 }
 

@@ -17,7 +17,12 @@ import {
 
 export interface Step {
   readonly name: string;
-  readonly run: () => Promise<Tally>;
+  readonly run: () => Promise<Outcome>;
+}
+
+export interface Outcome extends Tally {
+  /** A checker has none. */
+  readonly results: readonly TestResult[];
 }
 
 /** A Node script and its arguments. */
@@ -34,9 +39,9 @@ const VITEST_OPTIONS: Readonly<Record<UnitSelection, readonly string[]>> = {
 
 /** Runs commands until one fails; together they count as one test. */
 export function checkStep(name: string, ...commands: readonly Command[]): Step {
-  const run = async (): Promise<Tally> => {
-    for (const command of commands) if ((await node(command)) !== 0) return { passed: 0, failed: 1 };
-    return { passed: 1, failed: 0 };
+  const run = async (): Promise<Outcome> => {
+    for (const command of commands) if ((await node(command)) !== 0) return { passed: 0, failed: 1, results: [] };
+    return { passed: 1, failed: 0, results: [] };
   };
   return { name, run };
 }
@@ -81,7 +86,7 @@ async function runTests(
   command: Command,
   env: Variables,
   read: (report: string) => readonly TestResult[],
-): Promise<Tally> {
+): Promise<Outcome> {
   const report = reportPath(step);
   mkdirSync(REPORTS, { recursive: true });
   rmSync(report, { force: true });
@@ -90,7 +95,7 @@ async function runTests(
   const results = existsSync(report) ? read(readFileSync(report, 'utf8')) : [];
   const failures = failuresAfter(readFailures(step), results, command.includes('--shard'));
   writeFileSync(failuresPath(step), failures.join('\n'));
-  return tallyOf(results, exitCode);
+  return { ...tallyOf(results, exitCode), results };
 }
 
 /** Runs a Node script with inherited output, and returns its exit code; 1 if it was killed by a signal. */

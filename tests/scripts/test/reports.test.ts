@@ -1,22 +1,22 @@
 // Reading the test runners' reports. A test that did not run never counts as passed.
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failuresAfter, readPlaywrightReport, readVitestReport, tallyOf } from '../../../scripts/test/reports.ts';
+import { failuresAfter, readPlaywrightReport, readVitestReport, slowestFiles, tallyOf } from '../../../scripts/test/reports.ts';
 
-const passed = (name: string) => ({ name, hasPassed: true });
-const failed = (name: string) => ({ name, hasPassed: false });
+const passed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: true, file, durationMs });
+const failed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: false, file, durationMs });
 
 describe('a Vitest report', () => {
   const report = (status: string, assertionResults: object[]) =>
     JSON.stringify({ testResults: [{ name: resolve('a.test.ts'), status, assertionResults }] });
 
   it.each([
-    ['quick', [passed('a.test.ts')]],
+    ['quick', [passed('a.test.ts', 'a.test.ts', 20)]],
     ['long', [failed('a.test.ts')]],
-    ['all', [passed('a.test.ts'), failed('a.test.ts')]],
+    ['all', [passed('a.test.ts', 'a.test.ts', 20), failed('a.test.ts')]],
   ] as const)('fails a skipped test only if it was selected (%s)', (selection, results) => {
     const tests = [
-      { status: 'passed', tags: [] },
+      { status: 'passed', tags: [], duration: 20 },
       { status: 'skipped', tags: ['long'] },
     ];
     expect(readVitestReport(report('passed', tests), selection)).toEqual(results);
@@ -31,14 +31,14 @@ describe('a Vitest report', () => {
 });
 
 it('a Playwright report passes only the tests that passed at once', () => {
-  const spec = (status: string) => ({ title: status, tests: [{ projectName: 'page', status }] });
+  const spec = (status: string) => ({ title: status, tests: [{ projectName: 'page', status, results: [{ duration: 30 }] }] });
   const group = { title: 'group', specs: ['unexpected', 'flaky', 'skipped'].map(spec) };
   const suites = [{ title: 'a.spec.ts', specs: [spec('expected')], suites: [group] }];
   expect(readPlaywrightReport(JSON.stringify({ suites }))).toEqual([
-    passed('[page] › a.spec.ts › expected'),
-    failed('[page] › a.spec.ts › group › unexpected'),
-    failed('[page] › a.spec.ts › group › flaky'),
-    failed('[page] › a.spec.ts › group › skipped'),
+    passed('[page] › a.spec.ts › expected', 'tests/e2e/a.spec.ts', 30),
+    failed('[page] › a.spec.ts › group › unexpected', 'tests/e2e/a.spec.ts', 30),
+    failed('[page] › a.spec.ts › group › flaky', 'tests/e2e/a.spec.ts', 30),
+    failed('[page] › a.spec.ts › group › skipped', 'tests/e2e/a.spec.ts', 30),
   ]);
 });
 
@@ -56,4 +56,9 @@ it.each([
   ['a runner that did not start keeps them', [], false, ['a', 'b']],
 ])('the failures to repeat: %s', (_, results, isShard, failures) => {
   expect(failuresAfter(['a', 'b'], results, isShard)).toEqual(failures);
+});
+
+it('files are ranked by the sum of their tests', () => {
+  const results = [passed('1', 'one', 1500), passed('2', 'two', 1000), failed('3', 'two', 1000), passed('4', 'quick', 10)];
+  expect(slowestFiles(results, 2)).toEqual(['    2.0 s  two', '    1.5 s  one']);
 });
