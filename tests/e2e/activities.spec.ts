@@ -1,6 +1,10 @@
 /**
  * Each activity shows its own banner or header and no other, also after a reload. tests/ui/session/transitions.test.ts has every
  * activity.
+ *
+ * @covers src/ui/app/ActivityViews.tsx
+ * @covers src/ui/app/resumeActivity.ts
+ * @covers src/ui/learn/scenes
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';

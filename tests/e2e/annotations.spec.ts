@@ -1,4 +1,8 @@
-/** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
+/**
+ * Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them.
+ *
+ * @covers src/ui/regions/annotations
+ */
 
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,8 @@
-/** Homework from start to end: a teacher sets it, a student answers and hands in, and the teacher grades the file. */
+/**
+ * Homework from start to end: a teacher sets it, a student answers and hands in, and the teacher grades the file.
+ *
+ * @covers src/ui/learn/assignments
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';

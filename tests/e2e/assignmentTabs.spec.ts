@@ -1,6 +1,8 @@
 /**
  * One assignment in two tabs, checked against a model, and with storage that is full or blocked. progressStore.test.ts tries more
  * orders.
+ *
+ * @covers src/ui/learn/assignments
  */
 import { expect, type Page } from '@playwright/test';
 import { type Assignment, challengeItem, encodeDocumentLink, readDocuments } from '../../src/assignments/index.ts';

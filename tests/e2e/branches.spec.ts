@@ -1,6 +1,11 @@
 /**
  * An action in the past starts a new branch, and the old branch is kept. Branches are compared by digests of every member's whole
  * state.
+ *
+ * @covers src/ui/regions/timeline/branches
+ * @covers src/ui/features/compare
+ * @covers src/ui/session/branches
+ * @covers src/ui/persistence/branchDb.ts
  */
 import { expect, type Page } from '@playwright/test';
 import { resetTab, test } from './fixtures.ts';

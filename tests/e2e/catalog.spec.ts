@@ -1,4 +1,8 @@
-/** The Learn dialog: the short routes to a first lesson, an exercise and a drill, on a laptop and a phone, and by keyboard. */
+/**
+ * The Learn dialog: the short routes to a first lesson, an exercise and a drill, on a laptop and a phone, and by keyboard.
+ *
+ * @covers src/ui/learn/catalog
+ */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';

@@ -1,6 +1,8 @@
 /**
  * A class in two windows: the presentation without controls, and the presenter's notes. Votes are counted before and after a
  * discussion; both windows are reloaded, and the notes are closed.
+ *
+ * @covers src/ui/learn/classroom
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';

@@ -1,4 +1,8 @@
-/** The lab's search: it finds a counterexample in workers of its own, and the result shows the contradiction. */
+/**
+ * The lab's search: it finds a counterexample in workers of its own, and the result shows the contradiction.
+ *
+ * @covers src/ui/learn/lab/search
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openPage } from './helpers.ts';

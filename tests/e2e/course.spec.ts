@@ -2,6 +2,10 @@
  * Every stop of the built-in lessons draws what its text names, and the cluster holds still within a scene. The same walk
  * checks that each stop's subject is in view, and that the challenge starts with readable text.
  * tests/lessons/languages.test.ts checks that the Chinese texts name the same things.
+ *
+ * @covers src/ui/learn/lessons/player
+ * @covers src/ui/core/arrangement
+ * @covers src/ui/core/useMention.ts
  */
 import { expect, type Page } from '@playwright/test';
 import { INTRO_ID } from '../../src/lessons/course.ts';

@@ -1,4 +1,8 @@
-/** A drill shows only the console and the server logs until it is revealed or decided. */
+/**
+ * A drill shows only the console and the server logs until it is revealed or decided.
+ *
+ * @covers src/ui/learn/challenge
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';

@@ -1,4 +1,8 @@
-/** Opens each exhibit from the palette, and uses it once. */
+/**
+ * Opens each exhibit from the palette, and uses it once.
+ *
+ * @covers src/ui/learn/exhibits
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, openPage } from './helpers.ts';

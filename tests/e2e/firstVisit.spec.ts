@@ -1,4 +1,10 @@
-// The first visit's invitation, and links that name a lesson or scene.
+/**
+ * The first visit's invitation, and links that name a lesson or scene.
+ *
+ * @covers src/ui/learn/welcome
+ * @covers src/ui/app/firstVisit.ts
+ * @covers src/ui/app/urlParams.ts
+ */
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';

@@ -1,4 +1,8 @@
-/** A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser. */
+/**
+ * A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser.
+ *
+ * @covers src/ui/learn/challenge
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, closeToast, inPage, openPage, pauseWhenReady, prompt, replacing, SECOND } from './helpers.ts';

@@ -1,4 +1,8 @@
-/** The page reads archives, mails and folders with lazy-loaded libraries. tests/assignments/inputs.test.ts has the formats. */
+/**
+ * The page reads archives, mails and folders with lazy-loaded libraries. tests/assignments/inputs.test.ts has the formats.
+ *
+ * @covers src/ui/learn/assignments/grading
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';

@@ -1,4 +1,10 @@
-/** Homework with nothing but a browser and files: set, do, hand in and grade, all from `file://`. */
+/**
+ * Homework with nothing but a browser and files: set, do, hand in and grade, all from `file://`.
+ *
+ * @covers src/ui/learn/assignments
+ * @covers src/ui/app/singleFile
+ * @covers src/ui/features/openRun
+ */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';

@@ -1,4 +1,8 @@
-/** The introduction by keyboard and with reduced motion. Its picture has no word before the caption that explains it. */
+/**
+ * The introduction by keyboard and with reduced motion. Its picture has no word before the caption that explains it.
+ *
+ * @covers src/ui/learn/lessons
+ */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { readLesson } from '../../src/lessons/load.ts';

@@ -1,4 +1,8 @@
-/** The lab: its question, its prepared runs, and how it starts and marks a run with switches. */
+/**
+ * The lab: its question, its prepared runs, and how it starts and marks a run with switches.
+ *
+ * @covers src/ui/learn/lab
+ */
 import { expect } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, memberState, openPage, pauseWhenReady, SECOND } from './helpers.ts';

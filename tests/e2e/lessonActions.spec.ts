@@ -1,4 +1,10 @@
-/** The introduction, played on the stage and by a clicker, and a compiled lesson that is dropped on the page. */
+/**
+ * The introduction, played on the stage and by a clicker, and a compiled lesson that is dropped on the page.
+ *
+ * @covers src/ui/learn/lessons
+ * @covers src/ui/regions/stage/ActionTarget.tsx
+ * @covers src/ui/regions/stage/ActionTarget.module.css
+ */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';

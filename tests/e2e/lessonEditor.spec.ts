@@ -1,4 +1,8 @@
-/** Writing a lesson: the keys, a reload, and a preview with errors. */
+/**
+ * Writing a lesson: the keys, a reload, and a preview with errors.
+ *
+ * @covers src/ui/learn/editor
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded, ready } from './helpers.ts';

@@ -1,4 +1,8 @@
-// A lesson's ending counts the right answers, leads back to a missed question, and opens the lesson's exercises.
+/**
+ * A lesson's ending counts the right answers, leads back to a missed question, and opens the lesson's exercises.
+ *
+ * @covers src/ui/learn/lessons
+ */
 import { expect } from '@playwright/test';
 import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { releasedLesson } from '../released/course.ts';

@@ -1,6 +1,8 @@
 /**
  * The lesson player by pointer, by keyboard with a reload, on a phone, and through the accessibility tree. The lessons' content is
  * tested without a browser.
+ *
+ * @covers src/ui/learn/lessons
  */
 
 import { expect, type Locator, type Page } from '@playwright/test';

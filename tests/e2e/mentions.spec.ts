@@ -1,4 +1,10 @@
-/** A stop marks what its text names, in the text and in the picture. The lesson is written as a teacher would write it. */
+/**
+ * A stop marks what its text names, in the text and in the picture. The lesson is written as a teacher would write it.
+ *
+ * @covers src/ui/regions/annotations
+ * @covers src/ui/core/useMention.ts
+ * @covers src/ui/core/stores/mentions.ts
+ */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';

@@ -1,4 +1,8 @@
-// Find the bug: the switch stays hidden, also after a reload, until the student picks its decision or gives up.
+/**
+ * Find the bug: the switch stays hidden, also after a reload, until the student picks its decision or gives up.
+ *
+ * @covers src/ui/learn/lab
+ */
 
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';

@@ -1,4 +1,8 @@
-/** Free practice by keyboard: a link, an exercise from the worker, its explanation and its run. */
+/**
+ * Free practice by keyboard: a link, an exercise from the worker, its explanation and its run.
+ *
+ * @covers src/ui/learn/practice
+ */
 import { expect } from '@playwright/test';
 import { GENERATOR_1_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
 import { expectAccessible } from './axe.ts';

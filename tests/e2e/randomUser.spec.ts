@@ -1,4 +1,8 @@
-/** The random user, with one seed for each kind of URL, and replays of what it has found. */
+/**
+ * The random user, with one seed for each kind of URL, and replays of what it has found.
+ *
+ * @covers src/ui/app/layouts
+ */
 import { test as base, expect } from '@playwright/test';
 import { PROPERTY_SEED, scaled } from '../scale.ts';
 import { randomSteps, URLS_BY_KIND } from './randomUser/chooseSteps.ts';

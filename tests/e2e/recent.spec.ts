@@ -2,6 +2,12 @@
  * The user's work survives whatever replaces it. A seeded model-based test opens other runs, undoes and reloads, and checks that
  * every run that was worked in stays reachable. The other tests cover the limit, the tutorial, duplicated tabs without Web Locks,
  * failed writes, the ids of saved runs and the eviction notice.
+ *
+ * @covers src/ui/features/savedRuns
+ * @covers src/ui/persistence/autosave.ts
+ * @covers src/ui/persistence/tabName.ts
+ * @covers src/ui/persistence/writeQueue.ts
+ * @covers src/ui/session
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';

@@ -1,4 +1,9 @@
-/** Long runs on the page: one beyond an hour opens and reloads, and the row budget refuses a file or stops a run. */
+/**
+ * Long runs on the page: one beyond an hour opens and reloads, and the row budget refuses a file or stops a run.
+ *
+ * @covers src/ui/persistence/importExport
+ * @covers src/ui/app/files
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';

@@ -1,6 +1,10 @@
 /**
  * Saved runs come back after a reload with the same member digests and console, and a deletion can be undone. Exported images are
  * self-contained.
+ *
+ * @covers src/ui/features/savedRuns
+ * @covers src/ui/features/imageExport
+ * @covers src/ui/persistence/savedRunDb.ts
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';

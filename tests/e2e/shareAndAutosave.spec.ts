@@ -1,6 +1,13 @@
 /**
  * Sharing a run by link or file, and restoring it after a reload. Runs are compared by digests of every member's whole state and by
  * their consoles.
+ *
+ * @covers src/ui/features/share
+ * @covers src/ui/persistence/autosave.ts
+ * @covers src/ui/persistence/autosaveDb.ts
+ * @covers src/ui/persistence/importExport
+ * @covers src/ui/app/files
+ * @covers src/ui/app/restoreTab.ts
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';

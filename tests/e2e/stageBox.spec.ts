@@ -1,4 +1,9 @@
-/** The stage's box: small for one member, and without a jump from one stop of a lesson to the next. */
+/**
+ * The stage's box: small for one member, and without a jump from one stop of a lesson to the next.
+ *
+ * @covers src/ui/app/layouts
+ * @covers src/ui/core/arrangement
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { readLesson } from '../../src/lessons/load.ts';

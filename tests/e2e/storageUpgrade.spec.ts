@@ -1,4 +1,8 @@
-/** Another tab with a different release holds or upgrades the databases. `released.spec.ts` opens the data of released versions. */
+/**
+ * Another tab with a different release holds or upgrades the databases. `released.spec.ts` opens the data of released versions.
+ *
+ * @covers src/ui/persistence
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, ready, storedKeys } from './helpers.ts';

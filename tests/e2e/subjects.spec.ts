@@ -2,6 +2,9 @@
  * The subjects and texts of lesson steps, challenges, drills and tutorial rows are marked or outlined, and unclipped, on a laptop
  * and a phone. That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of
  * each kind and of each region is measured; with TEST_SCALE, all are. course.spec.ts measures the lesson steps on a laptop.
+ *
+ * @covers src/ui/core/arrangement
+ * @covers src/ui/learn/scenes
  */
 
 import { expect } from '@playwright/test';

@@ -1,4 +1,8 @@
-// Autosave when the tab's process crashes, and when the storage quota is exhausted.
+/**
+ * Autosave when the tab's process crashes, and when the storage quota is exhausted.
+ *
+ * @covers src/ui/persistence
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND, storedValue } from './helpers.ts';

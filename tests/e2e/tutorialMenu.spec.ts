@@ -1,4 +1,8 @@
-/** The article's companion in the page. What every row opens is checked without a browser (tests/ui/learn/tutorial). */
+/**
+ * The article's companion in the page. What every row opens is checked without a browser (tests/ui/learn/tutorial).
+ *
+ * @covers src/ui/learn/tutorial
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded, typeLine } from './helpers.ts';

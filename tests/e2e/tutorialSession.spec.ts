@@ -1,5 +1,9 @@
-// The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output. Its keys and values are drawn from a seed;
-// shell.spec.ts pastes the tutorial's own.
+/**
+ * The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output. Its keys and values are drawn from a seed;
+ * shell.spec.ts pastes the tutorial's own.
+ *
+ * @covers src/ui/learn/tutorial
+ */
 import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { test } from './fixtures.ts';
