@@ -1,6 +1,11 @@
 /**
  * axe finds no violations in the first visit of each theme, a partition with a menu, the split console, the timeline's lanes, the
  * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
+ *
+ * @covers src/ui/core/theme
+ * @covers src/ui/components
+ * @covers src/ui/features/help
+ * @covers src/ui/features/openRun
  */
 import { expect } from '@playwright/test';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';

@@ -1,4 +1,10 @@
-// Bounds the layouts and the list's elements while a script keeps sending puts. `scripts/bench/compareBusy.ts` measures the times.
+/**
+ * Bounds the layouts and the list's elements while a script keeps sending puts. `scripts/bench/compareBusy.ts` measures the times.
+ *
+ * @covers src/ui/core/rendering
+ * @covers src/ui/regions/changes
+ * @covers src/ui/regions/console/output
+ */
 import { expect, type Page } from '@playwright/test';
 import { PUT } from '../../scripts/bench/putWorkload.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';

@@ -1,4 +1,11 @@
-/** The canvases are painted, in the colours of each theme. The checks look for the colour of the leader's term in screenshots. */
+/**
+ * The canvases are painted, in the colours of each theme. The checks look for the colour of the leader's term in screenshots.
+ *
+ * @covers src/ui/regions/stage/canvas
+ * @covers src/ui/regions/timeline
+ * @covers src/ui/regions/sequence
+ * @covers src/ui/core/theme
+ */
 import { expect, type Page } from '@playwright/test';
 import { PNG } from 'pngjs';
 import { termHue } from '../../src/ui/core/theme/termHue.ts';

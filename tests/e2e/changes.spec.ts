@@ -1,4 +1,8 @@
-// The list of changes under the log: its rows, going to their moments, its scrolling, and its room on a projector.
+/**
+ * The list of changes under the log: its rows, going to their moments, its scrolling, and its room on a projector.
+ *
+ * @covers src/ui/regions/changes
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';

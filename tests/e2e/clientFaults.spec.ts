@@ -1,4 +1,10 @@
-/** Pausing a console's client from its menu, and resuming it from the list of active faults. */
+/**
+ * Pausing a console's client from its menu, and resuming it from the list of active faults.
+ *
+ * @covers src/ui/regions/faults
+ * @covers src/ui/regions/console/endpoint
+ * @covers src/ui/regions/stage/clients
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, openPage, prompt, SECOND, sessionTab, typeLine } from './helpers.ts';

@@ -1,3 +1,8 @@
+/**
+ * The client history: its verdict on a stale read, and the way to the inspector.
+ *
+ * @covers src/ui/regions/history
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { expectHeadline } from './headline.ts';

@@ -1,4 +1,8 @@
-// The Raft paper's cluster: chosen in the menu or by the URL, labelled without a warning, and kept by Reset and a reload.
+/**
+ * The Raft paper's cluster: chosen in the menu or by the URL, labelled without a warning, and kept by Reset and a reload.
+ *
+ * @covers src/ui/features/clusterKind
+ */
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';

@@ -1,4 +1,9 @@
-// The cluster settings dialog: a refused value, the comparison with the current run, and a new cluster.
+/**
+ * The cluster settings dialog: a refused value, the comparison with the current run, and a new cluster.
+ *
+ * @covers src/ui/features/clusterSettings
+ * @covers src/ui/features/compare
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, openPage, ready, stageMember } from './helpers.ts';

@@ -1,4 +1,9 @@
-// The console's input, completion, scrollback and layout. etcdctl's exact output is checked without a browser.
+/**
+ * The console's input, completion, scrollback and layout. etcdctl's exact output is checked without a browser.
+ *
+ * @covers src/ui/regions/console
+ * @covers src/ui/core/consoles
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';

@@ -1,6 +1,11 @@
 /**
  * Plays the demos of the teacher's guide with its labels and commands. The page's own clock runs, and the tests only wait for what
  * it shows.
+ *
+ * @covers src/ui/regions/stage/menus
+ * @covers src/ui/regions/stage/links
+ * @covers src/ui/regions/headline
+ * @covers src/ui/regions/faults
  */
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect, type Page } from '@playwright/test';

@@ -1,5 +1,10 @@
-// The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other
-// host.
+/**
+ * The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other
+ * host.
+ *
+ * @covers scripts/build
+ * @covers src/cli/page
+ */
 import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
 

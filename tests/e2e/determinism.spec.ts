@@ -1,5 +1,10 @@
-// A run is determined by scenario, seed and journal: the page with its workers and single-threaded Node reach the same trace and
-// the same member states, also with actions during playback and with a member that throws.
+/**
+ * A run is determined by scenario, seed and journal: the page with its workers and single-threaded Node reach the same trace and
+ * the same member states, also with actions during playback and with a member that throws.
+ *
+ * @covers src/workers
+ * @covers src/ui/regions/faults/chaos
+ */
 import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import { CHAOS_KINDS, drawChaos, type JournalEntry, type Scenario, type SchedulingMode } from '../../src/sim/index.ts';

@@ -1,5 +1,11 @@
-// Drags with two fingers, a pen and Esc.
-
+/**
+ * Drags with two fingers, a pen and Esc.
+ *
+ * @covers src/ui/core/drag.ts
+ * @covers src/ui/regions/stage/walls
+ * @covers src/ui/regions/timeline
+ * @covers src/ui/components/ResizeHandle.tsx
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { centreOf, meanOf, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
 import { test } from './fixtures.ts';

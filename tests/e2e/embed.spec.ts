@@ -1,4 +1,10 @@
-// Embed mode in a page of another origin: two frames on a slide, and a third off screen.
+/**
+ * Embed mode in a page of another origin: two frames on a slide, and a third off screen.
+ *
+ * @covers src/ui/pages/embed
+ * @covers src/ui/app/layouts/EmbedLayout.tsx
+ * @covers src/ui/app/layouts/EmbedLayout.module.css
+ */
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Frame, type Page, test } from '@playwright/test';

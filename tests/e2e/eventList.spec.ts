@@ -1,3 +1,8 @@
+/**
+ * The event list: following the playhead, filtering, and inspecting by keyboard.
+ *
+ * @covers src/ui/regions/events
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';

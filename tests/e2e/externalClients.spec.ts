@@ -1,5 +1,9 @@
-// Real clients connected to the cluster in the tab. The page is served as by `etcdscope`, on ports that the system chooses, and the
-// tests' gRPC client uses the addresses that the page shows.
+/**
+ * Real clients connected to the cluster in the tab. The page is served as by `etcdscope`, on ports that the system chooses, and the
+ * tests' gRPC client uses the addresses that the page shows.
+ *
+ * @covers src/ui/features/externalClients
+ */
 import { expect, type Page } from '@playwright/test';
 import { TAB } from '../../src/channel/index.ts';
 import { type StaticServer, serve } from '../../src/cli/page/staticServer.ts';

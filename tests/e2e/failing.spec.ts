@@ -1,6 +1,13 @@
-// Load failures are reported. If a chunk is missing (after a redeployment, or from a broken cache), the page says so in English or
-// Chinese, offers a way to continue, and keeps an existing cluster. An old browser gets a message. The page also works where a site
-// requires Trusted Types.
+/**
+ * Load failures are reported. If a chunk is missing (after a redeployment, or from a broken cache), the page says so in English or
+ * Chinese, offers a way to continue, and keeps an existing cluster. An old browser gets a message. The page also works where a site
+ * requires Trusted Types.
+ *
+ * @covers src/ui/core/lazy
+ * @covers src/ui/app/main.tsx
+ * @covers src/ui/app/startup.ts
+ * @covers src/ui/app/mount.tsx
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,5 +1,10 @@
-// The first paint already shows the cluster. Every frame is inspected, from the first with content until the workers have taken
-// over: the members are present, do not move, and have the roles that the run later reports.
+/**
+ * The first paint already shows the cluster. Every frame is inspected, from the first with content until the workers have taken
+ * over: the members are present, do not move, and have the roles that the run later reports.
+ *
+ * @covers src/ui/app/firstPaint
+ * @covers scripts/build
+ */
 import { devices, expect, type Page, test } from '@playwright/test';
 import { ENGLISH, type Messages } from '../../src/i18n/index.ts';
 import { zh } from '../../src/i18n/zh/index.ts';

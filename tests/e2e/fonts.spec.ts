@@ -1,5 +1,9 @@
-// The bundled fonts load before the first render, apply to canvases too, and cause no layout shift. If they are late or missing,
-// the page starts anyway and keeps the system font.
+/**
+ * The bundled fonts load before the first render, apply to canvases too, and cause no layout shift. If they are late or missing,
+ * the page starts anyway and keeps the system font.
+ *
+ * @covers src/ui/core/fonts
+ */
 import { expect, type Page, test } from '@playwright/test';
 import { openPage } from './helpers.ts';
 import { ignoreFontDeadlines } from './realTime.ts';

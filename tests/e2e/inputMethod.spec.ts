@@ -1,5 +1,11 @@
-// Enter and Esc that an input method has processed do nothing else. Safari sends them after the composition has ended, with key
-// code 229.
+/**
+ * Enter and Esc that an input method has processed do nothing else. Safari sends them after the composition has ended, with key
+ * code 229.
+ *
+ * @covers src/ui/regions/console/prompt
+ * @covers src/ui/regions/console/txnForm
+ * @covers src/ui/regions/annotations
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openPage, prompt } from './helpers.ts';

@@ -1,5 +1,10 @@
-// Bounds the work that a click or key causes on a paused page, in counts that do not depend on the machine's speed.
-// `scripts/bench/inputLatency.ts` measures the times.
+/**
+ * Bounds the work that a click or key causes on a paused page, in counts that do not depend on the machine's speed.
+ * `scripts/bench/inputLatency.ts` measures the times.
+ *
+ * @covers src/ui/core/rendering
+ * @covers src/ui/core/stores
+ */
 import { expect, type Page } from '@playwright/test';
 import { countCallsOfScenes } from '../../scripts/bench/callCounts.ts';
 import { test } from './fixtures.ts';

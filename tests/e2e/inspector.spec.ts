@@ -1,4 +1,8 @@
-// The inspector answers six common questions, each in a few clicks and by keyboard. They are asked along one run.
+/**
+ * The inspector answers six common questions, each in a few clicks and by keyboard. They are asked along one run.
+ *
+ * @covers src/ui/regions/panels/inspector
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { test, whileVisible } from './fixtures.ts';

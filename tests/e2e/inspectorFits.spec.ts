@@ -1,4 +1,8 @@
-// With five members and an open console, each view of the inspector opens without scrolling. The views are visited along one run.
+/**
+ * With five members and an open console, each view of the inspector opens without scrolling. The views are visited along one run.
+ *
+ * @covers src/ui/regions/panels/inspector
+ */
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { test, whileVisible } from './fixtures.ts';

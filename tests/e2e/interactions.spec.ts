@@ -1,5 +1,12 @@
-// Keys, clicks and taps have their usual effect and no other: the space bar, double clicks, menus, stepping, links and the
-// timeline.
+/**
+ * Keys, clicks and taps have their usual effect and no other: the space bar, double clicks, menus, stepping, links and the
+ * timeline.
+ *
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/topbar
+ * @covers src/ui/core/useClickGuard.ts
+ * @covers src/ui/components/popups
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {

@@ -1,4 +1,10 @@
-// The partition scenario by keyboard only, without pointer events or programmatic focus.
+/**
+ * The partition scenario by keyboard only, without pointer events or programmatic focus.
+ *
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/console
+ * @covers src/ui/app/commands
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {

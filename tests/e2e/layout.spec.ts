@@ -1,5 +1,13 @@
-// Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
-// Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
+/**
+ * Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
+ * Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
+ *
+ * @covers src/ui/app/layouts
+ * @covers src/ui/core/arrangement
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/quorum
+ * @covers src/ui/regions/log
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { largeLine, nowRow } from './headline.ts';

@@ -1,4 +1,8 @@
-/** The live page, connected to our own server in place of a real cluster: members, console, the write switch and bulk deletes. */
+/**
+ * The live page, connected to our own server in place of a real cluster: members, console, the write switch and bulk deletes.
+ *
+ * @covers src/ui/pages/live
+ */
 import { expect } from '@playwright/test';
 import { startLive } from '../../src/cli/live/server.ts';
 import { startServer } from '../../src/cli/serve/server.ts';

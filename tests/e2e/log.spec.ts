@@ -1,4 +1,9 @@
-/** The Raft log shows all of Figure 7, also in an exported image, the values of a partition in full, and start-up as one cell. */
+/**
+ * The Raft log shows all of Figure 7, also in an exported image, the values of a partition in full, and start-up as one cell.
+ *
+ * @covers src/ui/regions/log
+ * @covers src/ui/features/imageExport
+ */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';

@@ -1,4 +1,9 @@
-// The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
+/**
+ * The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
+ *
+ * @covers src/ui/regions/log
+ * @covers src/ui/regions/quorum
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, openPage, ready } from './helpers.ts';

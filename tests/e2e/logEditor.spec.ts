@@ -1,4 +1,8 @@
-/** The log editor: a link, verdicts from its worker, editing by keyboard, and a run from its logs. */
+/**
+ * The log editor: a link, verdicts from its worker, editing by keyboard, and a run from its logs.
+ *
+ * @covers src/ui/features/logEditor
+ */
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';

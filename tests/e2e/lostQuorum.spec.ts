@@ -1,4 +1,9 @@
-/** Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back. */
+/**
+ * Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back.
+ *
+ * @covers src/ui/regions/stage/menus
+ * @covers src/ui/regions/headline
+ */
 import { expect } from '@playwright/test';
 import { statementOf } from '../view/headlineText.ts';
 import { test } from './fixtures.ts';

@@ -1,4 +1,10 @@
-// What stays in view on a low projector, and above a tablet's keyboard.
+/**
+ * What stays in view on a low projector, and above a tablet's keyboard.
+ *
+ * @covers src/ui/app/layouts
+ * @covers src/ui/regions/headline
+ * @covers src/ui/regions/store
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { statementOf } from '../view/headlineText.ts';

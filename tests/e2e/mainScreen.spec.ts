@@ -1,4 +1,12 @@
-// The desktop's two columns: the room that each region has, and the cluster's box, which no view changes.
+/**
+ * The desktop's two columns: the room that each region has, and the cluster's box, which no view changes.
+ *
+ * @covers src/ui/app/layouts/desktop
+ * @covers src/ui/regions/views
+ * @covers src/ui/regions/headline
+ * @covers src/ui/regions/changes
+ * @covers src/ui/regions/console
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { isPanel, PANELS, VIEWS } from '../../src/ui/core/views/viewIds.ts';
 import { test } from './fixtures.ts';

@@ -1,4 +1,11 @@
-// Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
+/**
+ * Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
+ *
+ * @covers src/ui/regions/stage/members
+ * @covers src/ui/regions/stage/menus
+ * @covers src/ui/regions/console/endpoint
+ * @covers src/ui/regions/log
+ */
 import { expect, type Page } from '@playwright/test';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { changeList } from './headline.ts';

@@ -1,4 +1,10 @@
-// The menus and the top bar fit the window, and a phone reaches the teacher's commands.
+/**
+ * The menus and the top bar fit the window, and a phone reaches the teacher's commands.
+ *
+ * @covers src/ui/regions/topbar
+ * @covers src/ui/app/commands
+ * @covers src/ui/components/popups
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';

@@ -1,4 +1,9 @@
-/** Dropping messages from the inspector, and staging a question while paused. */
+/**
+ * Dropping messages from the inspector, and staging a question while paused.
+ *
+ * @covers src/ui/regions/panels/inspector/message
+ * @covers src/ui/regions/topbar
+ */
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';

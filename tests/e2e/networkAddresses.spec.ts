@@ -1,4 +1,9 @@
-// A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
+/**
+ * A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
+ *
+ * @covers src/ui/features/share
+ * @covers src/cli/page
+ */
 import { expect } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';

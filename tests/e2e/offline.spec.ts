@@ -1,6 +1,10 @@
-// The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts
-// it.
-
+/**
+ * The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts
+ * it.
+ *
+ * @covers src/ui/app/offline
+ * @covers scripts/build
+ */
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

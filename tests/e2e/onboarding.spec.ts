@@ -1,4 +1,10 @@
-// Help for first-time users: glossary tooltips, the label on example data, hint chips, and a first step in the help dialog.
+/**
+ * Help for first-time users: glossary tooltips, the label on example data, hint chips, and a first step in the help dialog.
+ *
+ * @covers src/ui/components/glossary
+ * @covers src/ui/features/help
+ * @covers src/ui/learn/welcome
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { largeLine } from './headline.ts';

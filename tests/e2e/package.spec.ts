@@ -1,5 +1,11 @@
-// The package, installed into an empty folder from a tarball and from a git URL: without the checkout, the program runs its
-// commands and serves the page.
+/**
+ * The package, installed into an empty folder from a tarball and from a git URL: without the checkout, the program runs its
+ * commands and serves the page.
+ *
+ * @covers scripts/build
+ * @covers scripts/launch
+ * @covers scripts/empty-package
+ */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,10 @@
-// The command palette: opened from the console, searched in both languages and with an input method, and used by keyboard.
+/**
+ * The command palette: opened from the console, searched in both languages and with an input method, and used by keyboard.
+ *
+ * @covers src/ui/app/commands
+ * @covers src/ui/features/help
+ * @covers src/ui/features/goCode
+ */
 import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';

@@ -1,3 +1,9 @@
+/**
+ * The Store with its details, and the panels: what they show, how they highlight each other, and their place on a phone.
+ *
+ * @covers src/ui/regions/panels
+ * @covers src/ui/regions/store
+ */
 import { expect, type Page, type Route } from '@playwright/test';
 import { ZERO_ID } from '../../src/base/index.ts';
 import { defaultPut } from '../../src/console/program/defaultRequests.ts';

@@ -1,4 +1,9 @@
-// Six tasks that Raft courses set, on the paper's cluster. Every fault and put is made by pointer; only time is advanced by script.
+/**
+ * Six tasks that Raft courses set, on the paper's cluster. Every fault and put is made by pointer; only time is advanced by script.
+ *
+ * @covers src/ui/regions/stage/menus
+ * @covers src/ui/features/clusterKind
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, logCell, openUnseeded, ready, SECOND } from './helpers.ts';

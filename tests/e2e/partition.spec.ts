@@ -1,5 +1,11 @@
-// The main scenario, by pointer and console: a partition, a stale leader, put, get and watch, healing, a crash, a restart and a
-// look at the past. Finally the same journal, replayed in Node, must give identical members.
+/**
+ * The main scenario, by pointer and console: a partition, a stale leader, put, get and watch, healing, a crash, a restart and a
+ * look at the past. Finally the same journal, replayed in Node, must give identical members.
+ *
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/console
+ * @covers src/ui/regions/log
+ */
 import { expect, type Page } from '@playwright/test';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import {

@@ -1,4 +1,9 @@
-// The partition scene as a teacher plays it: three clicks and two commands, on a projector and on a phone.
+/**
+ * The partition scene as a teacher plays it: three clicks and two commands, on a projector and on a phone.
+ *
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/headline
+ */
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';

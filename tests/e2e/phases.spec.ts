@@ -1,4 +1,8 @@
-/** The row of phases leads back through a put and an election, and fits its box. */
+/**
+ * The row of phases leads back through a put and an election, and fits its box.
+ *
+ * @covers src/ui/regions/headline
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, openUnseeded, runLine, SECOND, typeLine } from './helpers.ts';

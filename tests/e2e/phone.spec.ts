@@ -1,4 +1,10 @@
-// The phone layout: one view at a time, operated by touch.
+/**
+ * The phone layout: one view at a time, operated by touch.
+ *
+ * @covers src/ui/app/layouts/phone
+ * @covers src/ui/regions/phone
+ * @covers src/ui/regions/console
+ */
 import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, closeToast, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';

@@ -1,4 +1,9 @@
-// Links are background, a stop without terms has no term's colour, and the headline does not explain what a user wrote.
+/**
+ * Links are background, a stop without terms has no term's colour, and the headline does not explain what a user wrote.
+ *
+ * @covers src/ui/regions/stage
+ * @covers src/ui/regions/headline
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { expectHeadline, headline, largeLine } from './headline.ts';

@@ -1,4 +1,10 @@
-// Playback: pausing, stepping and seeking. In the past, later console lines are hidden.
+/**
+ * Playback: pausing, stepping and seeking. In the past, later console lines are hidden.
+ *
+ * @covers src/ui/regions/topbar
+ * @covers src/ui/regions/timeline
+ * @covers src/ui/core/run
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';

@@ -1,4 +1,9 @@
-/** Printing the cluster. drills.spec.ts prints a dialog. */
+/**
+ * Printing the cluster. drills.spec.ts prints a dialog.
+ *
+ * @covers src/ui/app/layouts/printing.css
+ * @covers src/ui/app/layouts/printing.ts
+ */
 import { expect, type Page } from '@playwright/test';
 import { test, whileVisible } from './fixtures.ts';
 import { openPage, runLine } from './helpers.ts';

@@ -1,7 +1,9 @@
 /**
- * Types sessions recorded from etcd and etcdctl 3.6.14 (typed/, in the format of tests/recorded/etcdctl) into the page's console, and
- * expects the same normalized output. tests/cli/sessions.test.ts plays all of them without a browser; the two here also cover
+ * Types sessions recorded from etcd and etcdctl 3.6.14 (typed/, in the format of tests/recorded/etcdctl) into the page's console,
+ * and expects the same normalized output. tests/cli/sessions.test.ts plays all of them without a browser; the two here also cover
  * the console's tabs, interactive input, Ctrl-C, Ctrl-D and curl. Exit codes are read with `echo $?`.
+ *
+ * @covers src/ui/regions/console
  */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';

@@ -1,4 +1,10 @@
-// The page keeps working under a browser's translator, and an exception stays in its region.
+/**
+ * The page keeps working under a browser's translator, and an exception stays in its region.
+ *
+ * @covers src/ui/core/rendering
+ * @covers src/ui/core/lazy
+ * @covers src/ui/app/App.tsx
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { headline, largeLine } from './headline.ts';

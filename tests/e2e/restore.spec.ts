@@ -1,6 +1,10 @@
-// Restoring a snapshot saved at the console into a new cluster, chosen by keyboard or dropped. The cluster has the same store under
-// new ids and a history from its first instant, and Undo returns to the previous cluster. The revision can be bumped. An invalid
-// file changes nothing.
+/**
+ * Restoring a snapshot saved at the console into a new cluster, chosen by keyboard or dropped. The cluster has the same store under
+ * new ids and a history from its first instant, and Undo returns to the previous cluster. The revision can be bumped. An invalid
+ * file changes nothing.
+ *
+ * @covers src/ui/features/snapshotRestore
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';

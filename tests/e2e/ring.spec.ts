@@ -1,4 +1,8 @@
-// The cluster stays a ring with clickable links, in every window and whatever is open, while a partition stands.
+/**
+ * The cluster stays a ring with clickable links, in every window and whatever is open, while a partition stands.
+ *
+ * @covers src/ui/regions/stage
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';

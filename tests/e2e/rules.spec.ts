@@ -1,4 +1,8 @@
-// The Rules panel: going to a rule's use by keyboard, stepping, and the maximized layout of a lecture.
+/**
+ * The Rules panel: going to a rule's use by keyboard, stepping, and the maximized layout of a lecture.
+ *
+ * @covers src/ui/regions/panels/rules
+ */
 import { expect } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';

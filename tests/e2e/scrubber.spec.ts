@@ -1,4 +1,8 @@
-/** The scrubber under a mouse, fingers and keys. */
+/**
+ * The scrubber under a mouse, fingers and keys.
+ *
+ * @covers src/ui/regions/timeline
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, SECOND } from './helpers.ts';

@@ -1,4 +1,8 @@
-/** The sequence diagram: opening, selecting by keyboard, panning and exporting. */
+/**
+ * The sequence diagram: opening, selecting by keyboard, panning and exporting.
+ *
+ * @covers src/ui/regions/sequence
+ */
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';

@@ -1,5 +1,9 @@
-// The single file, opened from disk: the same program with all of its workers, and no request that leaves the file.
-
+/**
+ * The single file, opened from disk: the same program with all of its workers, and no request that leaves the file.
+ *
+ * @covers src/ui/app/singleFile
+ * @covers scripts/build
+ */
 import { copyFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,8 @@
-// Two consoles side by side: a watch beside its writer during a partition, on a laptop.
+/**
+ * Two consoles side by side: a watch beside its writer during a partition, on a laptop.
+ *
+ * @covers src/ui/regions/console
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';

@@ -1,4 +1,8 @@
-// Causing a split vote at the first try, by pointer, keyboard and touch.
+/**
+ * Causing a split vote at the first try, by pointer, keyboard and touch.
+ *
+ * @covers src/ui/regions/stage/menus
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { expectHeadline } from './headline.ts';

@@ -1,4 +1,8 @@
-// Seeded situations in five windows: no label of the stage overlaps or is clipped, and every value and client can be read.
+/**
+ * Seeded situations in five windows: no label of the stage overlaps or is clipped, and every value and client can be read.
+ *
+ * @covers src/ui/regions/stage
+ */
 import { expect } from '@playwright/test';
 import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { Action } from '../../src/workers/index.ts';

@@ -1,4 +1,8 @@
-/** The Store's chart: what fits on a projector and a phone, and its use by keyboard, wheel and pointer. */
+/**
+ * The Store's chart: what fits on a projector and a phone, and its use by keyboard, wheel and pointer.
+ *
+ * @covers src/ui/regions/store
+ */
 import { expect, type Locator } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';

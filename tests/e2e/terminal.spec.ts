@@ -1,4 +1,8 @@
-// The console as a terminal, with real key, wheel and clipboard events.
+/**
+ * The console as a terminal, with real key, wheel and clipboard events.
+ *
+ * @covers src/ui/regions/console
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';

@@ -1,4 +1,9 @@
-/** The check for overlapping, squeezed and clipped text: on fixed HTML, and in a drill. */
+/**
+ * The check for overlapping, squeezed and clipped text: on fixed HTML, and in a drill.
+ *
+ * @covers src/ui/regions/panels/serverLog
+ * @covers src/ui/app/layouts/phone
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';

@@ -1,5 +1,8 @@
-// Choosing the sides of a partition: by moving members, by a loop, and by dragging the wall.
-
+/**
+ * Choosing the sides of a partition: by moving members, by a loop, and by dragging the wall.
+ *
+ * @covers src/ui/regions/stage/walls
+ */
 import { expect, type Page } from '@playwright/test';
 import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
 import { test } from './fixtures.ts';

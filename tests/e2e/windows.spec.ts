@@ -1,4 +1,10 @@
-// The layouts at their thresholds: bars overflow into menus, and a resize keeps the focus and typed text.
+/**
+ * The layouts at their thresholds: bars overflow into menus, and a resize keeps the focus and typed text.
+ *
+ * @covers src/ui/app/layouts
+ * @covers src/ui/components/bar
+ * @covers src/ui/regions/topbar
+ */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, prompt, runLine } from './helpers.ts';

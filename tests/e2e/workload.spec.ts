@@ -1,4 +1,8 @@
-/** The background workload on the page: its dialog, and its chart while the leader's disk stalls. */
+/**
+ * The background workload on the page: its dialog, and its chart while the leader's disk stalls.
+ *
+ * @covers src/ui/features/workload
+ */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
