@@ -182,6 +182,16 @@ export async function typeLine(page: Page, line: string): Promise<void> {
   await prompt(page).press('Enter');
 }
 
+/** Pastes into the line, as Ctrl-V does. */
+export async function paste(page: Page, text: string): Promise<void> {
+  await prompt(page).focus();
+  await prompt(page).evaluate((input, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', pasted);
+    input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
+}
+
 /**
  * Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance.
  */

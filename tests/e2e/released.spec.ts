@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
-import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
+import { advanceBy, consoleLines, drop, inPage, openPage, pause, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import { serveLesson, walkTo } from './lessonFixtures.ts';
 import {
   chooseMenuItem,
@@ -30,17 +30,28 @@ interface ScriptResult {
   readonly fields: Readonly<Record<string, readonly string[]>>;
 }
 
+/** Releases with the same script share a page load. */
+const releasesByScript = new Map<string, string[]>();
 for (const release of readdirSync(new URL('../released/recorded', import.meta.url))) {
-  test(`${release}: a script for window.etcdscope finds every field it used, and gets the same run`, async ({ page }) => {
+  const script = fileOf(`${release}/page.js`).toString();
+  releasesByScript.set(script, [...(releasesByScript.get(script) ?? []), release]);
+}
+
+for (const [script, releases] of releasesByScript) {
+  test(`${releases.join(', ')}: a script for window.etcdscope finds every field it used, and gets the same run`, async ({
+    page,
+  }) => {
     await page.goto('./?seed=7');
     await page.waitForFunction(() => window.etcdscope !== undefined);
-    const { fields: recordedFields, ...recordedValues }: ScriptResult = jsonOf(`${release}/page.json`);
-    const { fields: currentFields, ...currentValues } = await page.evaluate<ScriptResult>(fileOf(`${release}/page.js`).toString());
-    expect(currentValues).toMatchObject(recordedValues);
-    const missing = Object.entries(recordedFields).flatMap(([objectName, fields]) =>
-      fields.filter((field) => !currentFields[objectName]?.includes(field)).map((field) => `${objectName}: ${field}`),
-    );
-    expect(missing).toEqual([]);
+    const { fields: currentFields, ...currentValues } = await page.evaluate<ScriptResult>(script);
+    for (const release of releases) {
+      const { fields: recordedFields, ...recordedValues }: ScriptResult = jsonOf(`${release}/page.json`);
+      expect(currentValues, release).toMatchObject(recordedValues);
+      const missing = Object.entries(recordedFields).flatMap(([objectName, fields]) =>
+        fields.filter((field) => !currentFields[objectName]?.includes(field)).map((field) => `${objectName}: ${field}`),
+      );
+      expect(missing, release).toEqual([]);
+    }
   });
 }
 
@@ -204,6 +215,17 @@ test('e080805f: three groups return from storage and from a link, and the sequen
   await resetTab(page);
   await page.goto(`./${jsonOf('e080805f/links.json').groups}`);
   await expectGroups();
+});
+
+test.describe('1f2f5c16', () => testStoredRuns('1f2f5c16', {}));
+
+test('1f2f5c16: a failed put keeps its hint, and a withheld paste is reported when its turn comes', async ({ page }) => {
+  const hints = async () => (await consoleLines(page)).flatMap(({ kind, text }) => (kind === 'hint' ? text : []));
+  await openWithStorage(page, '1f2f5c16/storage-with-queue.json', true);
+  await pauseWhenReady(page);
+  await expect.poll(hints).toEqual([expect.stringContaining('majority')]);
+  await advanceBy(page, 6 * SECOND);
+  await expect.poll(async () => (await hints()).at(-1)).toContain('Not run: user add bob # 3 more lines hidden');
 });
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {

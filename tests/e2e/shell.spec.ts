@@ -1,20 +1,25 @@
-// Shell scripts pasted into the built page, under its Content-Security-Policy. Their output is checked in detail without a browser.
+/**
+ * Shell scripts pasted into the built page, under its Content-Security-Policy. Their output is checked in detail without a browser.
+ *
+ * @covers src/ui/regions/console/prompt
+ * @covers src/console
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine, waitForPrompt } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntilAnswered,
+  consoleLines,
+  openPage,
+  paste,
+  prompt,
+  SECOND,
+  typeLine,
+  waitForPrompt,
+} from './helpers.ts';
 import { playButton } from './navigation.ts';
 import { SLOWEST } from './realTime.ts';
-
-/** Pastes into the line, as Ctrl-V does. */
-async function paste(page: Page, text: string): Promise<void> {
-  await prompt(page).focus();
-  await prompt(page).evaluate((input, pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text', pasted);
-    input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-  }, text);
-}
 
 /** Advances time until the console has printed a line. */
 async function waitForLine(page: Page, line: string): Promise<void> {

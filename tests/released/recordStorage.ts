@@ -4,18 +4,16 @@
  *
  *     npx tsx tests/released/recordStorage.ts CHECKOUT
  */
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
-import { advanceBy, boxOf, inPage, openUnseeded, pause, runLine, SECOND, stageMember } from '../e2e/helpers.ts';
-import { walkTo } from '../e2e/lessonFixtures.ts';
+import { advanceBy, inPage, openUnseeded, paste, pause, runLine, SECOND, typeLine } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = 'e080805f';
+const RELEASE = '1f2f5c16';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -61,48 +59,28 @@ async function recordBranches(page: Page): Promise<void> {
   await saveStorage(page, 'storage.json');
 }
 
-/** Lesson L01 ends with a wrong answer to the second of its three questions, which is then opened for review. */
-async function recordLesson(page: Page): Promise<void> {
-  copyFileSync(join(checkout, 'src/lessons/compiled/lessons/L01.json'), `${files}compiled-L01.json`);
-  await ui.openFromCatalog(page, 'L01');
-  const letters = ['B', 'B', 'C'];
-  for (let step = 0; !(await page.locator('[data-score]').isVisible()); step++) {
-    if ((await page.locator('[data-answer]').count()) > 0) await page.locator(`[data-answer="${letters.shift()}"]`).click();
-    await page.evaluate(walkTo, { id: 'L01', at: step });
-  }
-  await saveStorage(page, 'storage-in-lesson.json');
-  await click(page, 'Review question 2');
-  await saveStorage(page, 'storage-in-review.json');
+/** Without a quorum, a put has failed and a get waits. Behind it is a paste with a syntax error, whose password is not stored. */
+async function recordQueue(page: Page): Promise<void> {
+  await inPage(page, (run) => run.actAll([2, 3, 4].map((member) => ({ type: 'crash', member }))));
+  await advanceBy(page, 3 * SECOND);
+  await runLine(page, 'put mine 123');
+  await typeLine(page, 'get mine');
+  await paste(page, 'user add bob\ns3cret\ns3cret\nget <key>');
+  await advanceBy(page, SECOND);
+  await saveStorage(page, 'storage-with-queue.json');
 }
 
-/** n5 is dragged away, and a loop cuts off n1 and n2. The sequence diagram is left open, in a resized column. */
-async function recordGroups(page: Page): Promise<void> {
-  const placeOf = async (member: number) =>
-    centreOf(await boxOf(stageMember(page, member).getByText(`n${member}`, { exact: true })));
-  async function drag(points: readonly Point[]): Promise<void> {
-    for (const [i, { x, y }] of points.entries()) {
-      await page.mouse.move(x, y, { steps: 3 });
-      if (i === 0) await page.mouse.down();
-    }
-    await page.mouse.up();
-    await pause(page);
-    await advanceBy(page, 2 * SECOND);
-  }
-
+/** n1 and then n2 are forced, and n2 exits as removed. */
+async function recordForcedMembers(page: Page): Promise<void> {
   await runLine(page, 'put mine 123');
-  const left = await placeOf(5);
-  await drag([left, { ...left, x: left.x - 90 }]);
-  const top = await placeOf(1);
-  const right = await placeOf(2);
-  const loop = { x: top.x - 75, y: top.y - 55, width: right.x - top.x + 140, height: right.y - top.y + 120 };
-  await drag([...corners(loop), { x: loop.x, y: top.y }]);
-  await page.locator('li[data-island]').nth(2).waitFor({ state: 'attached' });
+  await inPage(page, (run) => run.actAll([1, 2, 3, 4, 5].map((member) => ({ type: 'crash', member }))));
+  for (const member of [1, 2]) {
+    await inPage(page, (run, forced) => run.act({ type: 'forceNewCluster', member: forced }), member);
+    await advanceBy(page, 6 * SECOND);
+  }
+  await runLine(page, 'get mine');
   await ui.openShare(page);
-  writeJson('links.json', { groups: await saveAndClose(page, 'groups.etcdscope.json') });
-
-  await ui.openView(page, 'sequence');
-  await ui.dragDivider(page, 'column', -60, 0);
-  await saveStorage(page, 'storage-with-groups.json');
+  writeJson('links.json', { forced: await saveAndClose(page, 'forced.etcdscope.json') });
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
@@ -115,10 +93,7 @@ async function firstVisit(): Promise<Page> {
 }
 
 try {
-  const page = await firstVisit();
-  await recordBranches(page);
-  await recordLesson(page);
-  await recordGroups(await firstVisit());
+  for (const record of [recordBranches, recordQueue, recordForcedMembers]) await record(await firstVisit());
 } finally {
   await browser.close();
   await server.close();
