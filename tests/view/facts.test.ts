@@ -13,8 +13,8 @@ import { seedsOf } from '../scale.ts';
 import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
 import { pageSentences } from './pageSentences.tsx';
 
-/** Together, these seeds reach every check. */
-const COVERING_SEEDS = [1, 4, 5, 6, 7, 8, 20, 31, 33, 37, 49];
+/** Together with the first three, these seeds reach every check. In the last, an idle leader has a fast clock. */
+const COVERING_SEEDS = [4, 7, 8, 21, 31, 37, 49, 79, 92];
 
 it('the facts are true, and no sentence has a missing value', async () => {
   const languages = [ENGLISH, await loadMessages('zh')];
@@ -40,7 +40,7 @@ it('the facts are true, and no sentence has a missing value', async () => {
     }
   }
   expect([...failures.values()]).toEqual([]);
-  expect(unreached.size, [...unreached].join()).toBeLessThan(FACT_CHECKS.length / 6);
+  expect([...unreached]).toEqual([]);
 });
 
 it.each<readonly [string, (member: MemberFrame) => Partial<MemberFrame>]>([

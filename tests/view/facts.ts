@@ -48,6 +48,13 @@ function clusterOf({ kernel, hosts }: InlineRun) {
     isPaused: (name: string) => slotOf(name)?.isPaused === true,
     leads: (name: string, term?: number) => has(name, (raft) => raft.role === 'StateLeader' && raft.term === (term ?? raft.term)),
     campaigns: (name: string, term: number) => has(name, (raft) => raft.role === 'StateCandidate' && raft.term === term),
+    /** Of each leader, by its own clock; µs. */
+    heartbeatIntervals: () =>
+      [...hosts].flatMap(([ordinal, { member }]) =>
+        member.raft.role === 'StateLeader'
+          ? tickIntervalOf(kernel.scenario.options) / machineOf(kernel.machines, ordinal).clock.rate
+          : [],
+      ),
     votesOf: (name: string) => [...(raftOf(name)?.tracker.votes.values() ?? [])].filter(Boolean).length,
   };
 }
@@ -73,8 +80,9 @@ const ACTIVITY: Checks<ClusterActivity> = {
 };
 
 const RATIONALE: Checks<Rationale> = {
-  idle: ({ heartbeat, members, learners }, { kernel, config }) =>
-    heartbeat === tickIntervalOf(kernel.scenario.options) &&
+  idle: ({ heartbeat, members, learners }, { config, heartbeatIntervals }) =>
+    // The page rounds it to a millisecond.
+    heartbeatIntervals().some((interval) => Math.abs(interval - heartbeat) <= 500) &&
     (config === undefined || deepEqual([members, learners], [config.voters.length, config.learners.length])),
   faultTolerance: ({ members, needed }, { config }) =>
     config === undefined || config.votersOutgoing.length > 0 || (members === config.voters.length && needed === (members >> 1) + 1),

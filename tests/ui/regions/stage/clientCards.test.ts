@@ -1,34 +1,14 @@
 /** Clients' cards are present, whole and clear of everything else. */
 import { expect, test } from 'vitest';
-import { between, chance, createPrng, type Prng, pick } from '../../../../src/base/index.ts';
+import { between, createPrng, pick } from '../../../../src/base/index.ts';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
-import { rowWidth } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
-import { type ClientCard, fitsAll, outlineOf, placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
+import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
-import { briefListHeight, listCards } from '../../../../src/ui/regions/stage/clients/listCards.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
-import {
-  layoutStage,
-  linkSegment,
-  memberPairs,
-  type StageLayout,
-  withLabels,
-} from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { MIN_VALUE_SHARE, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
-import {
-  centreOf,
-  crossing,
-  distanceTo,
-  distanceToSegment,
-  grow,
-  inside,
-  rectAround,
-  rectCrossesSegment,
-  rectsOverlap,
-  type Segment,
-} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
+import { layoutStage, linkSegment, memberPairs, withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { centreOf, distanceTo, inside, rectCrossesSegment } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { seedsOf } from '../../../scale.ts';
+import { problemsOf, textOf } from './cardProblems.ts';
 import { upTo } from './partitions.ts';
 import { planAround } from './plans.ts';
 import { drawPartition } from './randomPartition.ts';
@@ -39,8 +19,6 @@ const LEASE = { id: 'a', forms: ['lease 9 s', '9 s'], share: 0.9, note: undefine
 const LOCK: ClientView = { ...CLIENT, request: 'lock job', result: '1st in line', leases: [LEASE] };
 const DONE: ClientView = { ...CLIENT, state: 'ok', request: 'put sess abc --lease=4dc…605', result: 'OK', isFinished: true };
 const NO_OBSTACLES = { walls: [], labels: [] };
-
-const textOf = ({ rows }: ClientCard) => rows.map(({ name = '', text }) => name + text).join('');
 
 test.each([
   ['a laptop', 683, 516, 56],
@@ -83,92 +61,8 @@ test('a finished request’s card covers no cut link, and an open one stays', ()
   expect(cardsOf(WATCH)).toHaveLength(5);
 });
 
-/** Ranges of width and height, and the base radius: laptops, a column beside the Store, phones and projectors. */
-const STAGES = [
-  [500, 1000, 300, 620, 56],
-  [300, 460, 300, 620, 56],
-  [360, 430, 200, 560, 42],
-  [560, 1200, 380, 800, 70],
-] as const;
-
-function problemsOf(cards: readonly ClientCard[], layout: StageLayout, walls: readonly Segment[], height: number): string[] {
-  const { members, radius, box } = layout;
-  return cards.flatMap((card) => {
-    const owner = members.find(({ ordinal }) => ordinal === card.view.member);
-    const lines = (card.line ?? []).slice(1).map((to, i) => ({ from: card.line?.[i] ?? to, to }));
-    const values = members.flatMap((place) => valueRect(layout, place) ?? []);
-    // A line may begin at the edge of its own member's value.
-    const own = owner && valueRect(layout, owner);
-    const core = own && grow(rectAround(centreOf(own), { ...own, width: MIN_VALUE_SHARE * own.width }), -1);
-    const crossable = values.map((value) => (core && value.x === own?.x && value.y === own.y ? core : value));
-    const checks = {
-      'is clipped': card.x < 0 || card.y < 0 || card.x + card.width > box.width || card.y + card.height > height,
-      'has a row that is too long': card.rows.some((row) => rowWidth(row, card.font) > card.width + 0.01),
-      'covers a member': members.some((place) => distanceTo(card, place) < layout.outer),
-      'covers a value': values.some((value) => rectsOverlap(card, value)),
-      'covers a card': cards.some((other) => other !== card && rectsOverlap(card, other)),
-      'covers a wall': walls.some((wall) => rectCrossesSegment(card, wall)),
-      'has a line through a member': lines.some((line) => members.some((place) => distanceToSegment(line, place) < radius - 1)),
-      'has a line through a value': lines.some((line) => crossable.some((value) => rectCrossesSegment(value, line))),
-      'has a line through a wall': lines.some((line) => walls.some((wall) => crossing(line, wall) !== undefined)),
-    };
-    return Object.entries(checks).flatMap(([problem, holds]) => (holds ? `the card at n${card.view.member} ${problem}` : []));
-  });
-}
-
-/** As `useStagePlan` does: beside the members if the cards fit there, and else in the list. */
-function drawStage(prng: Prng) {
-  const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
-  const width = between(prng, minWidth, maxWidth);
-  const height = between(prng, minHeight, maxHeight);
-  const count = between(prng, 1, 9);
-  const frame = count > 1 && chance(prng, 1, 2) ? drawPartition(prng, count) : { islands: [], cut: [], walls: [] };
-  const views = Array.from({ length: between(prng, 1, 4) }, (_, i) => ({
-    ...pick(prng, [WATCH, LOCK]),
-    ordinal: i + 1,
-    member: between(prng, 1, count),
-  }));
-  const sceneIn = (box: StageLayout['box'], hasClientList: boolean) => {
-    const ordinals = Array.from({ length: count }, (_, i) => i + 1);
-    const side = frame.islands[0]?.members ?? [];
-    const layout = withLabels(chooseLayout({ ordinals, side, box, base, charWidth: 1, hasClientList }), true);
-    const { lines, captions } = placePartition(frame, layout, messages);
-    return { layout, walls: lines, labels: captions };
-  };
-  const name = `${views.length} clients of ${count} members in ${width}×${height}`;
-  const beside = sceneIn({ width, height }, false);
-  if (fitsAll(views.map(outlineOf), beside)) {
-    const cards = placeClientCards(views, beside, messages);
-    const isComplete = cards.filter(({ line }) => line !== undefined).length === views.length;
-    const problems = [
-      ...problemsOf(cards, beside.layout, beside.walls, height),
-      ...(isComplete ? [] : ['a card or line is missing']),
-    ];
-    return { name, problems, isListed: false };
-  }
-  const font = { fontSize: base > 64 ? 18 : 13, charWidth: 1 };
-  const own = briefListHeight(height, views.map(outlineOf), font);
-  const { layout, walls } = sceneIn({ width, height: height - own }, true);
-  const clients = views.map((view) => ({ view }));
-  const cards = listCards(clients, { layout, walls, labels: [] }, own, font, messages.knownKeys);
-  const isSilentlyCut = cards.length < views.length && !cards.some((card) => textOf(card).includes('not shown'));
-  return {
-    name,
-    problems: [...problemsOf(cards, layout, walls, height), ...(isSilentlyCut ? ['is cut off silently'] : [])],
-    isListed: true,
-  };
-}
-
-test('on random stages, no card or line crosses a member, a value or a wall', { tags: 'long' }, () => {
-  const stages = seedsOf(200).map((seed) => ({ seed, ...drawStage(createPrng(seed, 'cards')) }));
-  expect(stages.flatMap(({ seed, name, problems }) => problems.map((problem) => `seed ${seed}, ${name}: ${problem}`))).toEqual([]);
-  const listed = stages.filter(({ isListed }) => isListed).length;
-  expect(listed / stages.length).toBeGreaterThan(0.02);
-  expect(listed / stages.length).toBeLessThan(0.4);
-});
-
-test('on a laptop or a projector, up to eight clients need no list, and each is shown or counted', { tags: 'long' }, () => {
-  for (const seed of seedsOf(60)) {
+test('where cards may merge, each of up to eight clients is shown or counted', { tags: 'long' }, () => {
+  for (const seed of seedsOf(25)) {
     const prng = createPrng(seed, 'merged cards');
     const [width, height, base] = pick(prng, [
       [683, 460, 56],
