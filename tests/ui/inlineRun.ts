@@ -105,9 +105,14 @@ export function openInlineRun(
     return { now: cluster.kernel.now, rows: packRows(rows), hash: traceDigest(cluster.kernel.hash), ...rest };
   };
   let isDisposed = false;
+  let hasHistorian = false;
+  function startWorker(): Worker {
+    hasHistorian = true;
+    return { postMessage: startHistorian, terminate() {} } as unknown as Worker; // the historian's client uses no other method
+  }
   const run = openPageRun(
     { scenario, journal, openAt, nextCall: 10, exampleCalls: 0, pacing: 'horizons', prebuiltBatch: advance(openAt) },
-    () => ({ postMessage: startHistorian, terminate() {} }) as unknown as Worker, // the historian's client uses no other method
+    startWorker,
     ({ onBatch }) => ({
       start: async () => initialStoreOf(scenario),
       advance: async (until, stop) => onBatch(advance(until, stop)),
@@ -126,10 +131,11 @@ export function openInlineRun(
     }),
   );
   run.pause();
-  // The historian lazy-loads the invariant monitor for its replay, and answers a query only after that. A disposed run never
-  // answers.
   awaitAfterFile(async () => {
-    if (!isDisposed) await run.query('digests', 0).finally(run.dispose);
+    if (isDisposed) return;
+    // Queries are answered in order, so this waits for the open ones. Without a historian, it would start one and replay the run.
+    if (hasHistorian) await run.query('digests', 0).finally(run.dispose);
+    else run.dispose();
   });
   return run;
 }

@@ -2,7 +2,7 @@
  * The runs that every diagram of time must be able to tell. Each has five members, and begins to act at 8 s, when n3 leads term 1.
  * Client N is connected to member N. Each run is paused at its end.
  */
-import { type Scenario, SECOND } from '../../../src/sim/index.ts';
+import type { Scenario } from '../../../src/sim/index.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { openCluster } from './headline/typedCluster.ts';
 
@@ -10,13 +10,8 @@ import { openCluster } from './headline/typedCluster.ts';
 type Step = readonly [line: string, seconds: number, client?: number];
 
 export async function typedRun(steps: readonly Step[], settings: Partial<Scenario> = {}, members = 5): Promise<Run> {
-  const { run, type } = openCluster(members, settings);
-  for (const [line, seconds, client] of steps) {
-    // Typing is followed in small steps only until the console has sent the line.
-    const typingSeconds = Math.min(seconds, 0.05);
-    await type(line, typingSeconds, client);
-    await run.advanceTo(run.live() + Math.round((seconds - typingSeconds) * SECOND));
-  }
+  const { run, enter } = openCluster(members, settings);
+  for (const [line, seconds, client] of steps) await enter(line, seconds, client);
   return run;
 }
 

@@ -110,20 +110,20 @@ it('a forwarded write is lost only once its message is lost or dropped', () => {
 });
 
 it.each(['stop 3,4,5', 'isolate 1'])('says once that a change of members is a write, after "fault %s"', async (fault) => {
-  const { type, consoles } = openCluster(5);
-  await type(`fault ${fault}`);
-  await type('member remove 1', 6);
+  const { enter, consoles } = openCluster(5);
+  await enter(`fault ${fault}`);
+  await enter('member remove 1', 6);
   const lines = consoles.getState().tabs[0]?.session.lines ?? [];
   const hints = lines.flatMap((line) => (line.kind === 'hint' ? format(line.hint) : []));
   expect(hints.join().match(/is a write/g)).toHaveLength(1);
 });
 
 it('describes the call that failed, and not that of a later job, which still waits', { tags: 'long' }, async () => {
-  const { type, consoles, run } = openCluster(5);
+  const { enter, consoles, run } = openCluster(5);
   const shell = consoles.getState().shell(1);
   // This loads the shell.
   await shell?.isIncomplete('true | true');
-  await type('fault split 1,3');
+  await enter('fault split 1,3');
   for (const job of ['etcdctl put a 1 &', 'etcdctl get b &']) {
     shell?.submit(job);
     await vi.waitFor(() => expect(shell?.isBusy()).toBe(false));

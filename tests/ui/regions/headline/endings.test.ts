@@ -9,13 +9,13 @@ import { openCluster, typesOf } from './typedCluster.ts';
 async function transferAfter(...lines: readonly string[]) {
   const cluster = openCluster(5);
   for (const line of ['member list', ...lines]) await cluster.type(line);
-  await cluster.type(`move-leader ${cluster.idOf('n2')}`, 0.2, 3);
+  await cluster.enter(`move-leader ${cluster.idOf('n2')}`, 0.2, 3);
   return cluster;
 }
 
 test('a handover to a lagging member has a beginning and an end', async () => {
-  const { type, latest } = await transferAfter('fault disk 2 stall', 'put a 1');
-  await type('', 2);
+  const { enter, latest } = await transferAfter('fault disk 2 stall', 'put a 1');
+  await enter('', 2);
   expect(latest().filter((fact) => fact.type.startsWith('transfer'))).toMatchObject([
     { type: 'transfer', to: 'n2' },
     { type: 'transferFailed', from: 'n3', to: 'n2', isTimedOut: true },
@@ -31,18 +31,18 @@ test('a handover begins only once if its successor catches up', async () => {
 });
 
 test('a handover is not explained by the campaign of a third member', async () => {
-  const { type, idOf, largeLine, smallLine } = openCluster(5);
-  await type('member list');
-  await type('fault isolate 5', 2.5);
-  await type('fault stop 2');
-  await type(`move-leader ${idOf('n2')}`, 0.3, 3);
+  const { enter, idOf, largeLine, smallLine } = openCluster(5);
+  await enter('member list');
+  await enter('fault isolate 5', 2.5);
+  await enter('fault stop 2');
+  await enter(`move-leader ${idOf('n2')}`, 0.3, 3);
   expect(largeLine().type).toBe('transfer');
   expect(smallLine()).toMatchObject({ type: 'faults', faults: [{ is: 'stop', members: [2] }] });
 });
 
 test('a failed election has one closing row, and the pre-votes after it have none', async () => {
-  const { run, type } = await transferAfter('fault cut 2>1,3,4,5');
-  await type('', 6);
+  const { run, enter } = await transferAfter('fault cut 2>1,3,4,5');
+  await enter('', 6);
   const rows = changeRowsOf(run.frame()).rows.filter((row) => row.type === 'change' && row.activity.type.startsWith('campaign'));
   const languages = [ENGLISH, await loadMessages('zh')];
   expect(rows.map((row) => languages.map((messages) => formatChangeRow(messages, row)))).toEqual([
@@ -55,8 +55,8 @@ test.each([
   { lines: ['fault split 3,4'], status: 'cutOffLeader', reason: 'hearsNoQuorum' },
   { lines: ['fault disk 3 stall', 'put a 1'], status: 'blockedLeader', reason: 'noHeartbeats' },
 ])('the small line stays with a $status while others campaign', async ({ lines, status, reason }) => {
-  const { run, type } = openCluster(5);
-  for (const line of lines) await type(line, 0.01);
+  const { run, enter } = openCluster(5);
+  for (const line of lines) await enter(line, 0.01);
   const reasons = new Set<string>();
   while (run.frame().lastLedTerm === 1) {
     await run.advanceTo(run.live() + SECOND / 200);
@@ -67,11 +67,11 @@ test.each([
 });
 
 test('a leader’s band outlasts a mere candidate’s term, and ends with its leadership', async () => {
-  const { run, type } = await transferAfter('fault disk 2 stall');
-  await type('', 2);
+  const { run, enter } = await transferAfter('fault disk 2 stall');
+  await enter('', 2);
   expect(run.frame().members[1]).toMatchObject({ role: 'candidate', term: 2 });
   expect(run.timeline().bands).toMatchObject([{ term: 1, leader: 3, to: run.live() }]);
-  await type('fault stop 3');
+  await enter('fault stop 3');
   const crashedAt = run.frame().members[2]?.since;
   expect(run.timeline().bands).toMatchObject([
     { term: 1, to: crashedAt },

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { ENGLISH, loadMessages } from '../../../../src/i18n/index.ts';
-import { explain, type Rationale } from '../../../../src/view/index.ts';
+import { explain, type Frame, type Rationale } from '../../../../src/view/index.ts';
 import { headlineText } from '../../../view/headlineText.ts';
 import { createSceneRun, type Scene } from '../../inlineRun.ts';
 
@@ -120,19 +120,19 @@ describe('headline texts', () => {
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
     const chinese = await loadMessages('zh');
     const texts = new Set<string>();
-    let sentences = 0;
     for (const scene of SCENES) {
       const run = createSceneRun(scene);
+      let explained: Frame | undefined;
       for (let time = 0; time <= run.live(); time += 2_003) {
         run.seek(time);
-        const explanation = explain(run.frame());
-        for (const messages of [ENGLISH, chinese]) {
-          texts.add(headlineText(explanation, messages));
-          sentences++;
-        }
+        // As on the page, the headline is derived once for each discrete state.
+        if (run.discreteFrame() === explained) continue;
+        explained = run.discreteFrame();
+        const explanation = explain(explained);
+        for (const messages of [ENGLISH, chinese]) texts.add(headlineText(explanation, messages));
       }
     }
     expect([...texts].filter((text) => text.length <= 12 || /undefined|NaN|\[object|\s{2}| ,|\.\./.test(text))).toEqual([]);
-    expect(sentences).toBeGreaterThan(10_000);
+    expect(texts.size).toBeGreaterThan(50);
   });
 });

@@ -68,8 +68,8 @@ test.each<[string, Links]>([
   ['Partition: n1, n5 cut off from the others', around(1, 5)],
   ['The links stayed as they were', around(4, 5)],
 ])('a cut and a heal are one row, also while they are pending: %s', async (text, links) => {
-  const { run, type } = openCluster(5, {}, { actsAtOnce: false });
-  await type('fault split 4,5');
+  const { run, enter } = openCluster(5, {}, { actsAtOnce: false });
+  await enter('fault split 4,5');
   const time = run.frame().time;
   const gesture: readonly Fault[] = [
     { type: 'cut', cause: 'wall:2', links },
@@ -84,14 +84,14 @@ test.each<[string, Links]>([
 });
 
 test('during the example write, the small line is about the leader', async () => {
-  const { type, smallLine } = openCluster(5);
-  await type('put k v', 0.01, 3);
+  const { enter, smallLine } = openCluster(5);
+  await enter('put k v', 0.01, 3);
   expect(smallLine().type).toBe('counting');
   expect(smallLine({ exampleCalls: 1_000 }).type).toBe('idle');
 });
 
 test.each(['hold MsgApp 1>3,4', 'slow 1>3,4 200ms'])('the console names the links of "fault %s"', async (line) => {
-  const { type, consoles } = openCluster(5);
-  await type(`fault ${line}`);
+  const { enter, consoles } = openCluster(5);
+  await enter(`fault ${line}`);
   expect(consoles.getState().tabs[0]?.session.lines.at(-1)).toMatchObject({ text: expect.stringMatching(/ on n1 → n3, n4$/) });
 });

@@ -14,19 +14,19 @@ test.each([
   { fault: 'cut 3-2', next: 'fault stop 3', isTimedOut: false },
   { fault: 'cut 2-1,4,5', next: '', isTimedOut: false },
 ])('a handover has an end after $fault $next', async ({ fault, next, isTimedOut }) => {
-  const { type, idOf, latest } = openCluster(5);
-  await type('member list');
-  await type(`fault ${fault}`);
-  await type(`move-leader ${idOf('n2')}`, 0.2, 3);
-  await type(next, 3);
+  const { enter, idOf, latest } = openCluster(5);
+  await enter('member list');
+  await enter(`fault ${fault}`);
+  await enter(`move-leader ${idOf('n2')}`, 0.2, 3);
+  await enter(next, 3);
   expect(latest().filter((fact) => fact.type === 'transferFailed')).toMatchObject([{ from: 'n3', to: 'n2', isTimedOut }]);
 });
 
 test('a staged campaign has a reason at any time between two heartbeats', async () => {
-  const { type, largeLine } = openCluster(3);
+  const { enter, largeLine } = openCluster(3);
   const causes = new Set<unknown>();
   for (let i = 0; i < 10; i++) {
-    await type('fault timeout 1', 0.21);
+    await enter('fault timeout 1', 0.21);
     const fact = largeLine();
     causes.add(fact.type === 'notElected' && fact.cause);
   }
@@ -39,35 +39,35 @@ test.each([
   { before: 'put a 1', during: [], fact: { type: 'watchReplayed', count: 1, older: 1 } },
   { before: 'put b 1', during: ['put a 2'], fact: { type: 'watchEvents', count: 1, isLate: true } },
 ])('a watch that follows $before, and resumes after $during', async ({ before, during, fact }) => {
-  const { type, largeLine } = openCluster(3);
-  await type(before);
-  await type('watch a');
-  for (const line of ['fault stop 1', ...during]) await type(line, 0.5, 2);
-  await type('fault start 1', 4, 2);
+  const { enter, largeLine } = openCluster(3);
+  await enter(before);
+  await enter('watch a');
+  for (const line of ['fault stop 1', ...during]) await enter(line, 0.5, 2);
+  await enter('fault start 1', 4, 2);
   expect(largeLine()).toMatchObject(fact);
 });
 
 test('followers with stalled disks are not said to ignore a candidate', async () => {
-  const { run, type } = openCluster(3);
-  for (const member of [1, 2]) await type(`fault disk ${member} stall`);
-  await type('put a 1', 6, 3);
+  const { run, enter } = openCluster(3);
+  for (const member of [1, 2]) await enter(`fault disk ${member} stall`);
+  await enter('put a 1', 6, 3);
   const frame = run.frame();
   expect(frame.members.map((member) => roleLabelOf(frame, member)?.type)).toEqual([undefined, undefined, 'preCandidate']);
 });
 
 test('the members show the key of a lost write, and the hint says that its member has rejoined', async () => {
-  const { run, type, largeLine, consoles } = openCluster(3);
+  const { run, enter, largeLine, consoles } = openCluster(3);
   const key = () => keyInQuestion(run.frame(), false);
-  await type('put pet cat', 0.01);
+  await enter('put pet cat', 0.01);
   expect(isKeyKnown(run.frame(), 'pet')).toBe(true);
-  await type('', 0.2, 2);
-  await type('fault isolate 3');
-  await type('put color x', 3, 3);
+  await enter('', 0.2, 2);
+  await enter('fault isolate 3');
+  await enter('put color x', 3, 3);
   expect(key()).toBe('color');
-  await type('put pet dog');
-  await type('endpoint health');
+  await enter('put pet dog');
+  await enter('endpoint health');
   expect(key()).toBe('pet');
-  await type('fault heal', 2);
+  await enter('fault heal', 2);
   expect([largeLine().type, key()]).toEqual(['writeDiscarded', 'color']);
   const hints = consoles
     .getState()
@@ -81,8 +81,8 @@ test.each([
   ['del k9 k1 --range', 'The range was empty'],
   ['get k9 --from-key', 'no key in that range'],
 ])('%s: %s', async (line, sentence) => {
-  const { run, type } = openCluster(3);
-  await type(line);
+  const { run, enter } = openCluster(3);
+  await enter(line);
   expect(headlineText(explain(run.frame()))).toContain(sentence);
 });
 
@@ -94,8 +94,8 @@ test.each([
   [['value("long") = "x"', 'value("a") = "2"'], 'value("long") = "x" was false'],
   [['value("long") != "x"', 'value("long") = "y"'], 'A compare was false'],
 ])('a txn with the compares %j: %s', async (compares, sentence) => {
-  const { run, type } = openCluster(3);
-  for (const line of ['put a 1', 'put a 2', `put long ${'x'.repeat(200)}`]) await type(line);
-  for (const line of ['txn', ...compares, '', '', 'put a 3', '']) await type(line, 0.1);
+  const { run, enter } = openCluster(3);
+  for (const line of ['put a 1', 'put a 2', `put long ${'x'.repeat(200)}`]) await enter(line);
+  for (const line of ['txn', ...compares, '', '', 'put a 3', '']) await enter(line, 0.1);
   expect(headlineText(explain(run.frame()))).toContain(sentence);
 });

@@ -7,6 +7,7 @@ import {
   type CommandResult,
   changeRowsOf,
   explain,
+  type Frame,
   type HeadlineOptions,
   type LeaderStatus,
   nowOf,
@@ -42,13 +43,24 @@ export function openCluster(members: number, settings: Partial<Scenario> = {}, {
     void consoles.getState().shell(client)?.enter(line);
     const lines: Fact[] = [];
     let shown = '';
+    let explained: Frame | undefined;
     for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
       await run.advanceTo(run.live() + SECOND / 100);
-      const { statement } = formatHeadline(ENGLISH, explain(run.frame()));
+      // As on the page, the headline is derived once for each discrete state.
+      if (run.discreteFrame() === explained) continue;
+      explained = run.discreteFrame();
+      const { statement } = formatHeadline(ENGLISH, explain(explained));
       if (statement !== shown) lines.push(largeLine());
       shown = statement;
     }
     return lines;
+  }
+  /** Like `type`, but quicker, because it does not follow the headline. */
+  async function enter(line: string, seconds = 0.2, client = 1): Promise<void> {
+    // Small steps are needed only until the console has sent the line.
+    const end = run.live() + Math.round(seconds * SECOND);
+    await type(line, Math.min(seconds, 0.05), client);
+    await run.advanceTo(end);
   }
   /** After a `member list`. */
   const idOf = (name: string) =>
@@ -66,5 +78,5 @@ export function openCluster(members: number, settings: Partial<Scenario> = {}, {
     if (fact.type !== 'leaseGranted') throw new Error('no lease was granted');
     return fact.lease;
   }
-  return { run, consoles, type, largeLine, smallLine, latest, now, idOf, grantedLease };
+  return { run, consoles, type, enter, largeLine, smallLine, latest, now, idOf, grantedLease };
 }

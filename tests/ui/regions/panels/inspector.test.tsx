@@ -106,24 +106,24 @@ it('opens the causes of an embedded answer with one click', async () => {
 });
 
 it('says that a member has been removed, before and after its exit', async () => {
-  const { run, type, idOf } = openCluster(5);
-  await type('member list');
-  await type('fault isolate 5');
+  const { run, enter, idOf } = openCluster(5);
+  await enter('member list');
+  await enter('fault isolate 5');
   const { select, shows, text } = await open('open', run);
   select({ type: 'member', member: 5 });
   await shows('commitIndex');
   expect(text()).not.toContain('removed');
-  await type(`member remove ${idOf('n5')}`, 3);
+  await enter(`member remove ${idOf('n5')}`, 3);
   await shows('It has been removed from the cluster.currentTerm');
-  await type('fault heal', 3);
+  await enter('fault heal', 3);
   await shows('in memory.It has been removed from the cluster.');
 });
 
 it('counts a timeout from its request, and rounds the request’s times', async () => {
-  const { run, type } = openCluster(3);
-  await type('fault crash 2');
-  await type('fault crash 3', 3);
-  await type('put a 1', 5.5);
+  const { run, enter } = openCluster(3);
+  await enter('fault crash 2');
+  await enter('fault crash 3', 3);
+  await enter('put a 1', 5.5);
   const call =
     run
       .journal()

@@ -13,9 +13,9 @@ import { createTestRoot } from '../../testRoot.ts';
 import { openCluster } from '../headline/typedCluster.ts';
 
 it('has no column for a removed member, and shows the member of the rule', async () => {
-  const { run, type, idOf } = openCluster(5);
-  await type('member list');
-  await type(`member remove ${idOf('n5')}`, 2);
+  const { run, enter, idOf } = openCluster(5);
+  await enter('member list');
+  await enter(`member remove ${idOf('n5')}`, 2);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   app.pageState.setState({ showsAllRules: true });
   app.selection.getState().select({ type: 'member', member: 2 });

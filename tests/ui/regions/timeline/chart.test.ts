@@ -57,11 +57,18 @@ function repeated(summary: RunSummary, count: number): RunSummary {
 
 const summaryOf = (run: Run) => disclosedSummary(run, FULL_DISCLOSURE);
 
+let chaosSummary: RunSummary | undefined;
+
+function summarizeChaos(): RunSummary {
+  chaosSummary ??= summaryOf(chaosRun(5, 30));
+  return chaosSummary;
+}
+
 const SUMMARIES: Readonly<Record<string, () => Promise<RunSummary>>> = {
   ...Object.fromEntries(Object.entries(DIAGRAM_RUNS).map(([name, open]) => [name, async () => summaryOf(await open())])),
   nineMembers: async () => summaryOf(chaosRun(9, 15)),
-  chaos: async () => summaryOf(chaosRun(5, 30)),
-  tenMinutesOfChaos: async () => repeated(summaryOf(chaosRun(5, 30)), 20),
+  chaos: async () => summarizeChaos(),
+  tenMinutesOfChaos: async () => repeated(summarizeChaos(), 20),
 };
 
 test.each(Object.entries(SUMMARIES))('no label overlaps another or leaves the chart: %s', async (_, summarize) => {
@@ -145,7 +152,7 @@ test('one cut link among three members is named', async () => {
 });
 
 test('a dense chart counts every request, and says what it has merged', () => {
-  const summary = repeated(summaryOf(chaosRun(5, 30)), 20);
+  const summary = repeated(summarizeChaos(), 20);
   const requests = summary.outages.flatMap(({ from, to }, i) => ({
     from,
     to,
