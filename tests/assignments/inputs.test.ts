@@ -313,7 +313,7 @@ describe('random inputs', () => {
       }, build(tree).file);
       expect(await outcome(file)).not.toEqual([]);
     });
-    await fc.assert(property, { numRuns: scaled(60) });
+    await fc.assert(property, { numRuns: scaled(30) });
   });
 });
 

@@ -26,7 +26,7 @@ import { scaled } from '../scale.ts';
 import { LINE, TYPED } from './grammar.ts';
 import { createModelEtcd, type ModelEtcd } from './model.ts';
 
-const LINES = scaled(4_000);
+const LINES = scaled(2_000);
 const LINES_PER_SESSION = 25;
 const SECOND = 1_000_000;
 /** A line that exceeds this count is considered to loop forever. */

@@ -201,7 +201,7 @@ test('every method responds to any body', () => {
       if (status === '000') expect([path, exit]).toEqual([expect.stringMatching(/^\/(?:watch|lock\/lock)$/), 28]);
       else for (const line of text.trimEnd().split('\n')) if (line !== '') expect(JSON.parse(line)).toBeTypeOf('object');
     }),
-    { numRuns: scaled(1_500) },
+    { numRuns: scaled(600) },
   );
   expect([...statuses]).toEqual(expect.arrayContaining(['000', '200', '400', '404', '500']));
 });

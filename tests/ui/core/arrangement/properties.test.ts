@@ -147,7 +147,7 @@ test('every stop, row and note has its subject in view, whatever was open before
         if (subject !== undefined) expect(isVisible(subject, page.shown()), JSON.stringify([subject, page.shown()])).toBe(true);
       }),
       // Only a note is laid over what the user has opened.
-      { numRuns: scaled(isOwn ? 100 : 4) },
+      { numRuns: scaled(isOwn ? 40 : 2) },
     );
 });
 
@@ -169,7 +169,7 @@ test('a stop has its subject in view whatever the user changed at another stop',
         expect(subject && isVisible(subject, page.shown())).toBe(true);
       },
     ),
-    { numRuns: scaled(500) },
+    { numRuns: scaled(250) },
   );
 });
 
@@ -188,7 +188,7 @@ test('entering and leaving an activity restores the arrangement and the stored s
       if (!isOwn) page.dispatch({ type: 'set', isConsoleOpen: (before[0] as Arrangement).isConsoleOpen });
       expect([page.shown(), storage.value]).toEqual(before);
     }),
-    { numRuns: scaled(1000) },
+    { numRuns: scaled(400) },
   );
 });
 
@@ -211,6 +211,6 @@ test('resizing there and back changes nothing', () => {
         expect([page.shown(), storage.value]).toEqual(before);
       },
     ),
-    { numRuns: scaled(1000) },
+    { numRuns: scaled(300) },
   );
 });

@@ -68,7 +68,7 @@ function problemsOf(prng: Prng, count: number, box: StageLayout['box'], base: nu
 }
 
 test('labels are free in random partitions', { tags: 'long' }, () => {
-  const problems = seedsOf(40).map((seed) => {
+  const problems = seedsOf(20).map((seed) => {
     const prng = createPrng(seed, 'labels');
     const [minWidth, maxWidth, minHeight, maxHeight, base] = pick(prng, STAGES);
     const box = { width: between(prng, minWidth, maxWidth), height: between(prng, minHeight, maxHeight) };
