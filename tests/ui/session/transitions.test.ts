@@ -124,10 +124,14 @@ describe.each([
   ['laptop', false],
   ['phone', true],
 ])('on a %s', (_, isPhone) => {
-  it.each(Object.keys(ACTIVITIES))('from %s to every activity', async (from) => {
+  const names = Object.keys(ACTIVITIES);
+
+  it.each(names)('from %s to every later activity, and back', async (from) => {
     const app = await openPage(isPhone);
     let own = openedIn(app);
-    for (const name of Object.keys(ACTIVITIES).flatMap((to) => [from, to])) {
+    // The walk ends in the last activity, so the way back from that one comes first.
+    const targets = [...names.slice(-1), ...names.slice(names.indexOf(from))];
+    for (const name of targets.flatMap((to) => [from, to])) {
       await open(app, name);
       if (name !== 'file' && name !== 'reset') continue;
       await whenStarted(app.runs.getState().run);
