@@ -1,6 +1,6 @@
 /**
- * Plays the demos of the teacher's guide with its labels and commands. The page's own clock runs, and the tests only wait for what
- * it shows.
+ * Plays the demos of the teacher's guide with its labels and commands. The page's own playback runs, and the tests fast-forward
+ * while they wait for what it shows.
  *
  * @covers src/ui/regions/stage/menus
  * @covers src/ui/regions/stage/links
@@ -8,15 +8,12 @@
  * @covers src/ui/regions/faults
  */
 import { readFileSync } from 'node:fs';
-import { expect as baseExpect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { progressOf } from '../../src/view/index.ts';
 import { test } from './fixtures.ts';
 import { changeList, changeRows, expectHeadline, largeLine } from './headline.ts';
-import { inPage, leaderOf, openPage, prompt, ready, stageMember, typeLine } from './helpers.ts';
+import { inPage, leaderOf, openPage, prompt, ready, stageMember, typeLine, whileFastForwarding } from './helpers.ts';
 import { actionButton, chooseEndpoint, chooseInMemberMenu, chooseMenuItem, panel } from './navigation.ts';
-
-/** Slow motion on a busy machine takes long. */
-const expect = baseExpect.configure({ timeout: 120_000 });
 
 /** The bold labels and the commands in a demo's steps, in order. */
 function demo(name: string) {
@@ -84,11 +81,11 @@ test('the first demo: the majority’s write overwrites the old leader’s', asy
   await expect(page.getByRole('log')).toHaveCount(2);
   for (let i = 0; i < 2; i++) await typeLine(page, next());
   await press(page, next());
-  await expect(values(page).filter({ hasText: /=yellow$/ })).toHaveCount(3);
+  await whileFastForwarding(page, () => expect(values(page).filter({ hasText: /=yellow$/ })).toHaveCount(3));
   const blue = page.locator('td[data-index][aria-label*="blue"]');
   await expect(blue).toHaveCount(2);
   await press(page, next());
-  await expect(values(page)).toHaveText(Array(5).fill('color=yellow'));
+  await whileFastForwarding(page, () => expect(values(page)).toHaveText(Array(5).fill('color=yellow')));
   await expect(blue).toHaveCount(0);
 });
 
@@ -105,7 +102,7 @@ test('the second demo: a watch lags with its member, and loses nothing', async (
   await expect(page.getByRole('log')).toHaveCount(2);
   for (let i = 0; i < 3; i++) {
     await typeLine(page, next().replace('FOLLOWER', `n${follower}`));
-    await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
+    await whileFastForwarding(page, () => expect(prompt(page)).not.toHaveAttribute('data-waiting', /./));
   }
   await expect(dots(false)).toHaveCount(2);
   const revision = Number(await page.locator('[data-chart]').getAttribute('data-chart'));
@@ -114,7 +111,7 @@ test('the second demo: a watch lags with its member, and loses nothing', async (
   await expect(printed).toHaveCount(0);
 
   await typeLine(page, next());
-  await expect(dots(true)).toHaveCount(2);
+  await whileFastForwarding(page, () => expect(dots(true)).toHaveCount(2));
   await expect(stageMember(page, follower)).toContainText(`rev ${revision}`);
   await expect(printed).toHaveText(['PUT', '/app/a', '1', 'PUT', '/app/b', '2']);
 });
@@ -142,19 +139,21 @@ test('the third demo: an entry on one follower survives only if that one is elec
   }
   const next = await play(0);
   const value = await inPage(page, (run) => run.frame().entryOfCall.get(run.exampleCalls + 1)?.value);
-  await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
+  await whileFastForwarding(page, () => expect(values(page)).toHaveText(Array(4).fill(`color=${value}`)));
   await press(page, next());
   await expect(page.locator('[data-live="false"]')).toBeVisible();
-  await expect(page.locator('[data-live="false"]')).toHaveCount(0);
+  await whileFastForwarding(page, () => expect(page.locator('[data-live="false"]')).toHaveCount(0));
   const committedBeforeStart = await inPage(page, (run) => run.frame().highestCommitIndex);
   for (let i = 0; i < 2; i++) await press(page, next());
-  await expect(changeRows(page, 'caughtUp')).not.toHaveCount(0);
+  await whileFastForwarding(page, () => expect(changeRows(page, 'caughtUp')).not.toHaveCount(0));
   // The started member publishes its attributes in an entry. Until it has that entry, the leader may send it no other.
   const lowestCommitIndex = () => inPage(page, (run) => Math.min(...run.frame().members.map(({ commitIndex }) => commitIndex)));
-  await expect.poll(lowestCommitIndex).toBeGreaterThan(committedBeforeStart);
+  await whileFastForwarding(page, () => expect.poll(lowestCommitIndex).toBeGreaterThan(committedBeforeStart));
   await play(1);
-  await expect(changeRows(page, 'writeLost').or(changeRows(page, 'writeDiscarded'))).not.toHaveCount(0);
-  await expect(values(page)).toHaveText(Array(4).fill(`color=${value}`));
+  await whileFastForwarding(page, () =>
+    expect(changeRows(page, 'writeLost').or(changeRows(page, 'writeDiscarded'))).not.toHaveCount(0),
+  );
+  await whileFastForwarding(page, () => expect(values(page)).toHaveText(Array(4).fill(`color=${value}`)));
 });
 
 test('a power cut, a paused member, and the inspector from a message’s menu', async ({ page }) => {

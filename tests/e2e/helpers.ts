@@ -79,8 +79,16 @@ export async function replacing(page: Page, action: () => Promise<unknown>): Pro
 
 /** Waits until the run is ready and the page is idle, with its console loaded. A run that plays keeps playing. */
 export async function ready(page: Page): Promise<void> {
+  // Usually the run is ready already, and one evaluation is much cheaper than `waitForFunction`. A navigation may interrupt it.
+  if (await page.evaluate(whenIdleIfReady).catch(() => false)) return;
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await whenIdle(page);
+}
+
+async function whenIdleIfReady(): Promise<boolean> {
+  if (window.etcdscope?.run().state().phase !== 'ready') return false;
+  await window.etcdscope.whenIdle();
+  return true;
 }
 
 function whenIdle(page: Page): Promise<void> {
@@ -106,6 +114,29 @@ export function inPage<T, Arg = undefined>(page: Page, callback: (run: Run, arg:
 /** Advances virtual time, µs. */
 export async function advanceBy(page: Page, duration: number): Promise<void> {
   await inPage(page, (run, delta) => run.advanceTo(run.live() + delta), duration);
+}
+
+/**
+ * Makes the page's own playback about ten times as fast until `wait` has ended. The page still chooses its speed and its pauses,
+ * but gets additional frames, each of the longest duration that its clock accepts.
+ */
+export async function whileFastForwarding(page: Page, wait: () => Promise<unknown>): Promise<void> {
+  const timer = await inPage(page, (run) => {
+    let nowMs = performance.now();
+    return window.setInterval(() => {
+      nowMs = Math.max(nowMs, performance.now()) + 100;
+      run.passTime(nowMs);
+    }, 10);
+  });
+  await wait();
+  await inPage(
+    page,
+    (run, id) => {
+      window.clearInterval(id);
+      run.holdClock(run.state().isClockHeld); // resets the frame timing, which is now ahead of the browser's
+    },
+    timer,
+  );
 }
 
 /** `advanceTo` checks its stop condition this often, virtual µs. */
@@ -219,9 +250,14 @@ export async function runLine(page: Page, line: string): Promise<readonly string
 
 /** The scrollback of the active session. Lines of kind `hint` are the page's own; the others are etcdctl's. */
 export function consoleLines(page: Page): Promise<{ readonly kind: string; readonly text: string }[]> {
-  return page
-    .locator(`${ACTIVE_PANE} [role="log"] [data-kind]`)
-    .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
+  return page.evaluate(
+    (selector) =>
+      [...document.querySelectorAll(selector)].map((line) => ({
+        kind: line.getAttribute('data-kind') ?? '',
+        text: line.textContent ?? '',
+      })),
+    `${ACTIVE_PANE} [role="log"] [data-kind]`,
+  );
 }
 
 /** Drags a file over the page and drops it. @param dropHint the text that the page shows during the drag */
@@ -250,9 +286,9 @@ export function memberState(page: Page, member: number): Locator {
   return page.locator(`li[data-member="${member}"][data-term]`).and(page.locator('[data-commit]'));
 }
 
-/** A member on the stage. */
+/** A member on the stage. A role locator would compute the name of every button on the page. */
 export function stageMember(page: Page, member: number): Locator {
-  return page.getByRole('button', { name: new RegExp(`^n${member}, `) }).and(page.locator('[data-stage-member]'));
+  return page.locator(`[data-stage-member][role="button"][aria-label^="n${member}, "]`).filter({ visible: true });
 }
 
 /** A cell of the replicated log. */

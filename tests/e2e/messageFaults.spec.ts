@@ -9,7 +9,18 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
 import { expectHeadline, largeLine } from './headline.ts';
-import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, memberState, openPage, prompt, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  allAgree,
+  inPage,
+  leaderOf,
+  memberState,
+  openPage,
+  prompt,
+  typeLine,
+  whileFastForwarding,
+} from './helpers.ts';
 import { actionButton, openView } from './navigation.ts';
 
 test('one AppendEntries is dropped in the past, and the leader repairs the log', async ({ page }) => {
@@ -75,7 +86,8 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
       return window.etcdscope?.run().playhead();
     });
     expect(earliest).toBeLessThan(live - 50_000);
-    await expect.poll(() => inPage(page, (run) => [run.state().playing, run.playhead()])).toEqual([false, live]);
+    const playback = () => inPage(page, (run) => [run.state().playing, run.playhead()]);
+    await whileFastForwarding(page, () => expect.poll(playback).toEqual([false, live]));
     await prompt(page).press('Space');
     await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
     await expect(prompt(page)).toHaveValue('');

@@ -152,10 +152,13 @@ export const toastUndoButton = (page: Page) => page.getByRole('status').getByRol
 
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
 
+/** A role query is much cheaper inside the open menus than on the whole page. */
+const openMenus = (page: Page) => page.locator('[role="menu"]');
+
 /** An item of the open menu of a member. Opens More, unless the item is already shown. */
 export async function memberMenuItem(page: Page, name: string): Promise<Locator> {
-  const item = page.getByRole('menuitem', { name });
-  await page.getByRole('menuitem').first().waitFor();
+  const item = openMenus(page).getByRole('menuitem', { name });
+  await openMenus(page).getByRole('menuitem').first().waitFor();
   const isAboutElections = /Times out first|election timeout|split vote/.test(name);
   if ((await item.count()) === 0) await menuItem(page, isAboutElections ? 'elections' : 'more').click();
   return item;
@@ -165,7 +168,7 @@ export async function memberMenuItem(page: Page, name: string): Promise<Locator>
 export async function chooseInMemberMenu(page: Page, member: number, name: string, ...path: readonly string[]): Promise<void> {
   await stageMember(page, member).getByText(`n${member}`, { exact: true }).click();
   await (await memberMenuItem(page, name)).click();
-  for (const next of path) await page.getByRole('menuitem', { name: next }).click();
+  for (const next of path) await openMenus(page).getByRole('menuitem', { name: next }).click();
 }
 
 export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-cluster-action="put"]');
@@ -299,5 +302,7 @@ export const openSideConsoles = (page: Page) => page.locator(SIDE_CONSOLES).clic
 /** Points the active session at another member, through its menu. */
 export async function chooseEndpoint(page: Page, name: string): Promise<void> {
   await endpointButton(page).click();
-  await page.getByRole('menuitemradio', { name: new RegExp(`^${name}\\b`) }).click();
+  await openMenus(page)
+    .getByRole('menuitemradio', { name: new RegExp(`^${name}\\b`) })
+    .click();
 }
