@@ -4,7 +4,9 @@
  * @covers src/ui/regions/changes
  */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { PUT } from '../../scripts/bench/putWorkload.ts';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
+import { MAX_CHANGES } from '../../src/view/changes/changeList.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { changeList, changeRows, nowRow } from './headline.ts';
@@ -28,6 +30,13 @@ async function restartFollower(page: Page, count: number): Promise<number> {
     { member, count },
   );
   return member;
+}
+
+/** Sends as many puts as the list has rows. */
+async function fillList(page: Page): Promise<void> {
+  const puts = Array.from({ length: MAX_CHANGES }, (_, i) => ({ ...PUT, call: 1_000 + i }));
+  await inPage(page, (run, actions) => run.actAll(actions), puts);
+  await advanceUntilAnswered(page);
 }
 
 async function expectWhole(row: Locator): Promise<void> {
@@ -94,7 +103,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
 
   await test.step('a full list, which drops its oldest rows, still follows and holds', async () => {
     await page.keyboard.press('End');
-    await restartFollower(page, 60);
+    await fillList(page);
     await expect(changeList(page)).toContainText(texts.truncated);
     await expect(rows(page).last()).toHaveAttribute('aria-selected', 'true');
     for (const isPointedAt of [false, true]) {

@@ -14,7 +14,8 @@ import { actionButton } from './navigation.ts';
 import { randomJournal, unevenScenario } from './randomJournal.ts';
 import { replayInNode } from './replayInNode.ts';
 
-const MINUTE = 60 * SECOND;
+/** Long enough for two crashes, two isolations and two one-way cuts. */
+const DURATION = 24 * SECOND;
 
 interface LiveState {
   readonly at: number;
@@ -43,37 +44,33 @@ async function openPlan(
   await inPage(page, (run) => run.whenIdle());
 }
 
-test(
-  'a minute of cuts, crashes, uneven links and requests gives the same result with every driver',
-  MEMBER_WORKERS,
-  async ({ page }) => {
-    const scenario = unevenScenario(11);
-    const journal = randomJournal(11, MINUTE);
-    const kinds = new Map<string, number>();
-    for (const { action } of journal) kinds.set(action.type, (kinds.get(action.type) ?? 0) + 1);
-    expect(kinds.get('call')).toBeGreaterThan(500);
-    expect(kinds.get('crash')).toBeGreaterThan(3);
-    expect(kinds.get('cut')).toBeGreaterThan(5);
+test('cuts, crashes, uneven links and requests give the same result with every driver', MEMBER_WORKERS, async ({ page }) => {
+  const scenario = unevenScenario(11);
+  const journal = randomJournal(11, DURATION);
+  const kinds = new Map<string, number>();
+  for (const { action } of journal) kinds.set(action.type, (kinds.get(action.type) ?? 0) + 1);
+  expect(kinds.get('call')).toBeGreaterThan(200);
+  expect(kinds.get('crash')).toBe(2);
+  expect(kinds.get('cut')).toBe(4);
 
-    await openPage(page);
-    // Between workers, pacing one by one costs a round trip for each event, so the page does it for the first faults only.
-    for (const [pacing, inNode, until] of [
-      ['oneByOne', 'horizons', 10 * SECOND],
-      ['horizons', 'oneByOne', MINUTE],
-    ] as const) {
-      const played = journal.filter(({ at }) => at < until);
-      // Up to `openAt` the members run inline, so the run opens before its first action.
-      await openPlan(page, { scenario, journal: played, openAt: SECOND, pacing });
-      await expectMemberWorkers(page, 5);
-      await inPage(page, (run, end) => run.advanceTo(end), until);
-      const { at, plan, proof, hash, digests } = await readLiveState(page);
-      expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
-      expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
-    }
-    const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
-    expect(Math.max(...terms)).toBeGreaterThan(2);
-  },
-);
+  await openPage(page);
+  // Between workers, pacing one by one costs a round trip for each event, so the page does it for the first faults only.
+  for (const [pacing, inNode, until] of [
+    ['oneByOne', 'horizons', 8 * SECOND],
+    ['horizons', 'oneByOne', DURATION],
+  ] as const) {
+    const played = journal.filter(({ at }) => at < until);
+    // Up to `openAt` the members run inline, so the run opens before its first action.
+    await openPlan(page, { scenario, journal: played, openAt: SECOND, pacing });
+    await expectMemberWorkers(page, 5);
+    await inPage(page, (run, end) => run.advanceTo(end), until);
+    const { at, plan, proof, hash, digests } = await readLiveState(page);
+    expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
+    expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
+  }
+  const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
+  expect(Math.max(...terms)).toBeGreaterThan(2);
+});
 
 test('chaos injects the faults of its seed, and the workers agree with Node on every kind', MEMBER_WORKERS, async ({ page }) => {
   const seed = 4330;

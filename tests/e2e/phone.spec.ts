@@ -93,7 +93,8 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     await page.getByRole('button', { name: '中文' }).tap();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await expect(page.getByRole('tab')).toContainText(['集群图']);
-    await page.getByRole('button', { name: 'English' }).tap();
+    // A second tap in the same place could count as a double tap, which the page ignores on a button whose label has changed.
+    await page.getByRole('button', { name: 'English' }).press('Enter');
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
     await page.getByRole('button', { name: 'More' }).tap();
     await page.getByRole('menuitem', { name: 'Theme' }).tap();

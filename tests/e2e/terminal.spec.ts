@@ -25,7 +25,9 @@ test.use({ viewport: { width: 1366, height: 657 } });
 
 const LIST_ROWS = '[data-region="changes"] [data-row]';
 
-const lastOf = (page: Page, kind: string) => page.getByRole('log').locator(`[data-kind="${kind}"]`).last();
+/** A role locator would visit each of the thousands of lines. */
+const scrollback = (page: Page) => page.locator('[role="log"]');
+const lastOf = (page: Page, kind: string) => scrollback(page).locator(`[data-kind="${kind}"]`).last();
 const expectWhole = (line: Locator) => expect(line).toBeInViewport({ ratio: 0.98 });
 const viewOf = (page: Page, rows = '[role="log"] [data-line]') => page.evaluate(settledView, rows);
 
@@ -48,7 +50,7 @@ test('a tall answer rests at its command, and an error stays with its hint', asy
   await expect(lastOf(page, 'echo')).not.toBeInViewport();
   await page.keyboard.press('Shift+PageUp');
   await expectWhole(lastOf(page, 'echo'));
-  await page.getByRole('log').hover();
+  await scrollback(page).hover();
   await page.mouse.wheel(0, 5_000);
   await expect(moreLinesButton(page)).toBeHidden();
 
@@ -56,8 +58,7 @@ test('a tall answer rests at its command, and an error stays with its hint', asy
     await typeLine(page, line);
     await waitForPrompt(page);
     await expectWhole(
-      page
-        .getByRole('log')
+      scrollback(page)
         .getByText(/^Error/)
         .last(),
     );
@@ -68,7 +69,7 @@ test('a tall answer rests at its command, and an error stays with its hint', asy
 test('the reader’s position stays while lines are added and dropped, without scroll anchoring', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
-  const log = page.getByRole('log');
+  const log = scrollback(page);
 
   await test.step('the list stays, and returns to its end with Back to live', async () => {
     for (let value = 0; value < 6; value++) await runLine(page, `put a ${value}`);
@@ -89,31 +90,31 @@ test('the reader’s position stays while lines are added and dropped, without s
   await test.step('a full scrollback drops the lines above the reader', async () => {
     await typeLine(page, 'seq 5000');
     await waitForPrompt(page);
-    await typeLine(page, 'fault workload 10/s reads 0%');
+    await typeLine(page, 'fault workload 40/s reads 0%');
     await waitForPrompt(page);
     await typeLine(page, 'watch "" --prefix');
-    await advanceBy(page, 2 * SECOND);
+    await advanceBy(page, SECOND / 2);
     await expect(log).toHaveCSS('overflow-anchor', 'none');
     await expect(lastOf(page, 'echo')).not.toBeInViewport();
     await expectWhole(lastOf(page, 'stdout'));
     await log.hover();
-    await Promise.all([advanceBy(page, SECOND), page.mouse.wheel(0, -100)]);
+    await Promise.all([advanceBy(page, SECOND / 4), page.mouse.wheel(0, -100)]);
     await expect(moreLinesButton(page)).toBeVisible();
     const before = await viewOf(page);
-    await advanceBy(page, 16 * SECOND);
+    await advanceBy(page, 4 * SECOND);
     expect(await viewOf(page), 'after more than 400 new lines').toEqual(before);
 
-    const earlier = log.getByText(ENGLISH.console.earlier);
+    const earlier = log.locator('> button', { hasText: ENGLISH.console.earlier });
     while ((await earlier.count()) > 0) await earlier.dispatchEvent('click');
     expect(await viewOf(page), 'below the earlier lines').toEqual(before);
     const oldest = log.locator('[data-line]').first();
     const oldestText = await oldest.innerText();
-    await advanceBy(page, SECOND);
+    await advanceBy(page, SECOND / 4);
     await expect(oldest).not.toHaveText(oldestText);
     expect(await viewOf(page)).toEqual(before);
 
     await moreLinesButton(page).click();
-    await advanceBy(page, SECOND);
+    await advanceBy(page, SECOND / 4);
     await expectWhole(lastOf(page, 'stdout'));
     await page.keyboard.press('Control+c');
     await expectWhole(lastOf(page, 'exit'));
@@ -148,7 +149,7 @@ test('selection, the clipboard, typing ahead and the history', async ({ page, co
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('n1 $ put a 1\nOK');
     await keyboard.press('ControlOrMeta+v');
     await waitForPrompt(page);
-    await expect(page.getByRole('log')).toContainText('n1 $ put a 1OKn1 $ put a 1OK');
+    await expect(scrollback(page)).toContainText('n1 $ put a 1OKn1 $ put a 1OK');
   });
 
   await test.step('a line behind a watch is shown, and named when Ctrl-C discards it', async () => {
