@@ -46,20 +46,10 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
         await expect(learnButton(page)).toBeFocused();
       });
 
-      await test.step('an exercise on elections, whose score the catalog shows', async () => {
+      await test.step('an exercise on elections', async () => {
         await choose('Elections: mixed');
-        const practice = page.getByRole('dialog', { name: 'Practice' });
-        await practice.getByRole('button', { name: 'Other exercises' }).click();
-        await showAllPractice(page);
-        await expect(catalog.locator('[data-prerequisite]')).toHaveCount(0);
-        await button('Granting a vote').click();
-        await expect(practice).toContainText('Do you grant this vote?');
-        await practice.getByRole('button', { name: /^A / }).click();
-        await practice.getByRole('button', { name: 'Other exercises' }).click();
-        await expect(button('Elections: mixed')).toContainText('of 1 correct');
-        await showAllPractice(page);
-        await expect(button('Granting a vote')).toContainText('of 1 correct');
-        await expect(button('Term and role')).not.toContainText('correct');
+        await page.getByRole('dialog', { name: 'Practice' }).getByRole('button', { name: 'Other exercises' }).click();
+        await expect(button('Elections: mixed')).toBeVisible();
       });
 
       await test.step('Esc returns the focus to Learn after one dialog has replaced another', async () => {
@@ -97,13 +87,27 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
   });
 }
 
-test('Practice shows its three groups at once on a laptop', async ({ page }) => {
+test('Practice shows its three groups at once on a laptop, and the score of an exercise', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page);
   await learnButton(page).click();
   await page.locator('dialog [data-section="practice"]').click();
   for (const name of ['Answer questions', 'Solve a problem', 'Explore'])
     await expect(page.getByRole('region', { name }).locator('[data-item]').first()).toBeInViewport();
+
+  const catalog = page.getByRole('dialog', { name: 'Learn' });
+  const practice = page.getByRole('dialog', { name: 'Practice' });
+  const button = (name: string) => catalog.getByRole('button', { name });
+  await showAllPractice(page);
+  await expect(catalog.locator('[data-prerequisite]')).toHaveCount(0);
+  await button('Granting a vote').click();
+  await expect(practice).toContainText('Do you grant this vote?');
+  await practice.getByRole('button', { name: /^A / }).click();
+  await practice.getByRole('button', { name: 'Other exercises' }).click();
+  await expect(button('Elections: mixed')).toContainText('of 1 correct');
+  await showAllPractice(page);
+  await expect(button('Granting a vote')).toContainText('of 1 correct');
+  await expect(button('Term and role')).not.toContainText('correct');
 });
 
 test('the first screen in Chinese leads to the article, whose topics can be searched', async ({ page }) => {
