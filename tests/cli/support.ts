@@ -1,5 +1,6 @@
 /** Runs a CLI command as a child process, from a bundle of the current sources (scripts/test/bundleCommands.ts). */
 import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -13,13 +14,17 @@ export interface CliResult {
   readonly stderr: string;
 }
 
+/** The worker's V8 flags (vitest.config.ts), which also save a command up to 40% of its CPU time. */
+const V8_FLAGS = process.execArgv.filter((arg) => /^--(max-inlined-|max-semi-space-|interrupt-budget)/.test(arg));
+
 let bundle: string | undefined;
 
-/** The folder of the bundle. Each Vitest worker builds its own on first use. */
+/** The folder of the bundle. Each Vitest worker builds its own on first use. It also has an `npm` and a `node` for a shell's PATH. */
 export function bundleFolder(): string {
   if (bundle === undefined) {
     const folder = join(ROOT, 'node_modules', '.cache', `commands-${process.env.VITEST_POOL_ID}`);
     execFileSync(process.execPath, ['--import', 'tsx', 'scripts/test/bundleCommands.ts', folder], { cwd: ROOT });
+    writeFileSync(join(folder, 'node'), `#!/bin/sh\nexec "${process.execPath}" ${V8_FLAGS.join(' ')} "$@"\n`, { mode: 0o755 });
     bundle = folder;
   }
   return bundle;
@@ -32,6 +37,6 @@ export function scriptOf(command: Command): string {
 
 /** @param input its standard input */
 export function runCli(command: Command, args: readonly string[], input: string | Buffer = ''): CliResult {
-  const result = spawnSync(process.execPath, [scriptOf(command), ...args], { cwd: ROOT, encoding: 'utf8', input });
+  const result = spawnSync(process.execPath, [...V8_FLAGS, scriptOf(command), ...args], { cwd: ROOT, encoding: 'utf8', input });
   return { code: result.status, stdout: result.stdout, stderr: result.stderr };
 }

@@ -1,7 +1,7 @@
 /**
  * Each command line recorded for a release (`RELEASE/commands.txt`) still has the same exit code and output. Output may gain
- * fields, and error messages may be reworded. For speed, `npm run` starts a bundle of the sources; one line also runs with npm
- * itself.
+ * fields, and error messages may be reworded. For speed, simple lines run in this process, and in the others `npm run` starts a
+ * bundle of the sources. One line also runs with npm itself.
  *
  * @module-tag long
  */
@@ -10,7 +10,8 @@ import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bundleFolder } from '../cli/support.ts';
-import { type Program, readObject, readPrograms, runLine } from './programs.ts';
+import { type Answer, type Program, readObject, readPrograms, runLine } from './programs.ts';
+import { canRunInProcess, runInProcess } from './runInProcess.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const releases = readdirSync(new URL('recorded', import.meta.url));
@@ -19,19 +20,21 @@ describe.each(releases)('%s', (release) => {
   const files = fileURLToPath(new URL(`recorded/${release}/`, import.meta.url));
   const programs = readPrograms(readFileSync(`${files}commands.txt`, 'utf8'));
 
-  function expectUnchanged(before: Program, path?: string): void {
-    const now = runLine(before.line, ROOT, files, path);
+  function expectUnchanged(before: Program, now: Answer): void {
     expect(now.exit, now.stderr).toBe(before.exit);
     expect(errorPrefix(now.stderr)).toBe(errorPrefix(before.stderr));
     expectSame(now.stdout, before);
   }
 
-  test.each(programs.map((program) => [program.line, program] as const))('%s', (_, before) => {
-    expectUnchanged(before, `${bundleFolder()}${delimiter}${process.env.PATH}`);
+  test.each(programs.map((program) => [program.line, program] as const))('%s', async (line, before) => {
+    const now = canRunInProcess(line)
+      ? await runInProcess(line, files)
+      : runLine(line, ROOT, files, `${bundleFolder()}${delimiter}${process.env.PATH}`);
+    expectUnchanged(before, now);
   });
 
   const withNpm = release === 'b20cb4c2' ? programs.slice(0, 1) : [];
-  test.each(withNpm)('with npm and tsx: $line', (before) => expectUnchanged(before));
+  test.each(withNpm)('with npm and tsx: $line', (before) => expectUnchanged(before, runLine(before.line, ROOT, files)));
 });
 
 /** The command name that prefixes an error, as in `sim: …`; '' if there is no error. */

@@ -15,7 +15,7 @@ export interface Program extends Answer {
 }
 
 /** Placeholder for the release's folder in a command line. */
-const FILES = 'FILES/';
+export const FILES = 'FILES/';
 
 /**
  * Runs a line in a shell.
