@@ -8,7 +8,8 @@ import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { isBuildCurrent } from '../../../scripts/build/buildStamp.ts';
 
 const INPUTS = [
   'src/ui/app.ts',
@@ -63,6 +64,19 @@ async function start(env = {}, args = ['--base', 'x']) {
   return { builds: stderr.startsWith('Building the page'), serves: stderr.includes('--base starts') };
 }
 
+/** The check by which `npm start` decides, without its process and its build. */
+function isCurrent(): boolean {
+  vi.stubEnv('NODE_ENV', undefined);
+  vi.stubEnv('ETCDSCOPE_PUBLISHED', undefined);
+  const before = process.cwd();
+  process.chdir(cwd);
+  try {
+    return isBuildCurrent();
+  } finally {
+    process.chdir(before);
+  }
+}
+
 const REBUILT = { builds: true, serves: true };
 const REUSED = { builds: false, serves: true };
 
@@ -73,7 +87,9 @@ test('it builds after an input has changed, and only then', { timeout: 180_000 }
   expect(await start()).toEqual(REUSED);
   for (const file of INPUTS) {
     appendFileSync(join(cwd, file), '\n');
-    expect(await start(), file).toEqual(REBUILT);
+    expect(isCurrent(), file).toBe(false);
+    writeFileSync(join(cwd, file), '');
+    expect(isCurrent(), file).toBe(true);
   }
   expect(await start({ ETCDSCOPE_PUBLISHED: 'https://example.org/' })).toEqual(REBUILT);
 });
@@ -83,8 +99,9 @@ test('an interrupted, outdated or damaged build is built again', { timeout: 180_
   expect(await start({ DURING_BUILD: 'throw new Error("disk full")' })).toEqual({ builds: true, serves: false });
   expect(await start({ DURING_BUILD: 'fs.appendFileSync("GLOSSARY.md", "edited")' })).toEqual(REBUILT);
   expect(await start()).toEqual(REBUILT);
+  expect(isCurrent()).toBe(true);
   rmSync(join(cwd, 'dist/begin.js'));
-  expect(await start()).toEqual(REBUILT);
+  expect(isCurrent()).toBe(false);
 });
 
 test('the single file stays, and is built again with the page', { timeout: 180_000 }, async () => {
