@@ -17,7 +17,7 @@ import { menuItemsOf } from '../../../src/ui/app/commands/menuItems.ts';
 import { paletteEntries } from '../../../src/ui/app/commands/paletteEntries.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
 import type { Disclosure } from '../../../src/ui/core/arrangement/disclose.ts';
-import { PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosureContext.tsx';
+import { disclosureOf, PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosureContext.tsx';
 import { useAfterFirstPaint } from '../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx';
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
@@ -116,19 +116,27 @@ type Fact = keyof Disclosure;
 const QUESTION: Fact[] = ['status', 'explanations', 'outcomes', 'predictions', 'names'];
 const CHALLENGE: Fact[] = ['explanations', 'outcomes'];
 
-const ACTIVITIES: [name: string, steps: ((app: AppServices) => unknown)[], withheld: Fact[]][] = [
+type Step = (app: AppServices) => unknown;
+type ActivityRow = [name: string, steps: Step[], withheld: Fact[]];
+
+/** Every surface is read in these, which include each set of withheld facts. */
+const ACTIVITIES: ActivityRow[] = [
   ['the user’s own run', [], []],
   ['a lesson’s question', [ask, playLesson], QUESTION],
+  ['a challenge', [challenge], CHALLENGE],
+  ['a drill', [drill], [...QUESTION, 'roles', 'diagnoses', 'internals']],
+  ['a revealed drill', [drill, revealChallenge], []],
+  ['a mystery', [enter({ type: 'mystery', number: 1, status: 'open' })], ['switches']],
+];
+
+/** Each withholds the same facts as one of `ACTIVITIES`, and all surfaces read them from the page's disclosure. */
+const VARIANTS: ActivityRow[] = [
   ['a branch from a lesson’s question', [ask, playLesson, branch], []],
   ['a branch from a question in an assignment', [ask, assign, playLesson, branch], QUESTION],
   ['an annotation’s question, answered wrongly', [answer(0)], QUESTION],
-  ['a challenge', [challenge], CHALLENGE],
   ['a challenge and an answered question', [challenge, answer(1)], CHALLENGE],
   ['a revealed challenge and an open question', [challenge, revealChallenge, ask], QUESTION],
-  ['a drill', [drill], [...QUESTION, 'roles', 'diagnoses', 'internals']],
-  ['a revealed drill', [drill, revealChallenge], []],
   ['a drill that is being graded', [drill, enter({ type: 'grading', submission: '', item: 0 })], []],
-  ['a mystery', [enter({ type: 'mystery', number: 1, status: 'open' })], ['switches']],
   ['the run of an answered practice exercise', [enter({ type: 'practice', member: 1, event: { id: '', at: 0 } })], []],
 ];
 
@@ -178,6 +186,13 @@ function showPage(app: AppServices): () => Promise<string> {
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(560);
   vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
+  // The toast of a branch may be unmounted while it fades in. Unlike a browser, happy-dom reports that as an unhandled rejection.
+  const { animate } = Element.prototype;
+  vi.spyOn(Element.prototype, 'animate').mockImplementation(function (this: Element, ...args) {
+    const animation = animate.apply(this, args);
+    animation.finished.catch(() => {});
+    return animation;
+  });
   Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   return show(app, <App app={app} messages={ENGLISH} />);
 }
@@ -246,18 +261,35 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
   };
 }
 
-test.each(ACTIVITIES)('%s', async (_, steps, withheld) => {
+async function openActivity(steps: readonly Step[]): Promise<AppServices> {
   const app = await openCluster();
   for (const step of steps) await step(app);
   // An activity's panel would take the place of the quorum card.
   app.arrangement.dispatch({ type: 'closeAll' });
-  const surfaces = await readSurfaces(app);
-  const wrong = SECRETS.flatMap(([surface, secret, ...facts]) => {
+  return app;
+}
+
+function wrongSecrets(surfaces: Record<string, string>, withheld: readonly Fact[], secrets = SECRETS): readonly string[] {
+  return secrets.flatMap(([surface, secret, ...facts]) => {
     const text = surfaces[surface] ?? '';
     const isShown = typeof secret === 'string' ? text.includes(secret) : secret.test(text);
     return isShown === facts.some((fact) => withheld.includes(fact)) ? `${surface} ${isShown ? 'reveals' : 'lacks'} ${secret}` : [];
   });
-  expect(wrong).toEqual([]);
+}
+
+test.each(ACTIVITIES)('%s', async (_, steps, withheld) => {
+  const app = await openActivity(steps);
+  expect(wrongSecrets(await readSurfaces(app), withheld)).toEqual([]);
+});
+
+test.each(VARIANTS)('%s', async (_, steps, withheld) => {
+  const app = await openActivity(steps);
+  const allFacts = new Set(SECRETS.flatMap(([, , ...facts]) => facts));
+  expect(new Set([...allFacts].filter((fact) => !disclosureOf(app)[fact]))).toEqual(new Set(withheld));
+  await whenPainted();
+  const page = await showPage(app)();
+  const secrets = SECRETS.filter(([surface]) => surface === 'page');
+  expect(wrongSecrets({ page }, withheld, secrets)).toEqual([]);
 });
 
 test('a question hides its answer in the render that shows it', async () => {
