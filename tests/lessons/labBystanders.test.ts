@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import type { SavedRun } from '../../src/runs/index.ts';
 import {
@@ -51,11 +51,21 @@ function play({ scenario, journal }: SavedRun, until: number, at = 0, faults: re
   };
 }
 
+/** Plays a lab's run, without further faults, up to its first violation. */
+async function playToDamage(name: (typeof UNSAFE_SWITCHES)[number]) {
+  const { run } = await loadLabRun(name);
+  const { rule, time = 0, members = [] } = play(run, run.end).damage ?? {};
+  return { run, rule, time, members, original: play(run, time + 1) };
+}
+
 describe.each(UNSAFE_SWITCHES.filter((name) => switchVerdictOf(name) === 'unsafe'))('%s is still flagged', (name) => {
-  test.each(Object.entries(FAULTS))('with %s', async (_, faultsOn) => {
-    const { run } = await loadLabRun(name);
-    const { rule, time = 0, members = [] } = play(run, run.end).damage ?? {};
-    const original = play(run, time + 1);
+  let unchanged: Awaited<ReturnType<typeof playToDamage>>;
+  beforeAll(async () => {
+    unchanged = await playToDamage(name);
+  });
+
+  test.each(Object.entries(FAULTS))('with %s', (_, faultsOn) => {
+    const { run, rule, time, members, original } = unchanged;
     const flagged = [];
     for (let member = 1; member <= run.scenario.members; member++) {
       if (members.includes(member)) continue;

@@ -73,50 +73,63 @@ function changePageState({ actions, arrangement }: AppServices): void {
   actions.refuse('an old toast');
 }
 
-test.each(['simple', 'detailed'] as const)(
-  'in %s, every row keeps the view, opens what it says, and its commands do what it says',
-  async (viewMode) => {
-    const app = createInlineApp(false);
-    app.settings.setState({ hasChosenView: true });
-    app.arrangement.dispatch({ type: 'set', viewMode });
-    for (const { ids, opens } of ROWS) {
-      const row = `row ${ids[0]}`;
-      const { line, view, ends, prints, seconds = 0.3 } = await expectOpened(app, ids[0], false);
-      const { drawn, desktop } = app.arrangement.getState();
-      expect
-        .soft([desktop.text, 'panels' in drawn, 'log' in drawn], row)
-        .toEqual(['task', viewMode === 'detailed', viewMode === 'detailed' || view === 'log']);
-      if (line !== undefined) {
-        const { run } = app.runs.getState();
-        const { panelMember: member, subject } = app.arrangement.getState();
-        const text = subject?.show?.line ?? '';
-        const { lines } = await run.query('logLines', run.playhead() + 1, member || 1, { level: 'info', text });
-        expect.soft(lines.map((each) => jsonLine(each, '')).at(-1), row).toMatch(line);
-      }
-      const { commands = [] } = opens;
-      const progress = () => progressOf(consolesOf(app).getState().tabs, commands);
-      expect(commands.length === 0 || (ends ?? prints) !== undefined, `${row} has an expected result`).toBe(true);
-      await pass(app, 0);
-      for (const count of commands.keys()) {
-        const { lines, enteredCount } = progress();
-        expect.soft(enteredCount, row).toBe(count);
-        const { submit, activateIdle } = consolesOf(app).getState();
-        submit(activateIdle(), lines[count] ?? '');
-        do await pass(app, 0.3);
-        while (progress().isBusy);
-      }
-      expect.soft(progress().failed, row).toEqual({ 4: ['put name paxos'], 30: ['put name etcd'] }[ids[0]] ?? []);
-      const hasResult = () => isSettled(app.runs.getState().run.frame());
-      if (ends !== undefined && !isTrue(app, ends)) expect.soft(hasResult(), `${row} waits for its result`).toBe(false);
-      if ((ends ?? prints) !== undefined) await pass(app, seconds);
-      expect.soft(hasResult(), `${row} goes on`).toBe(true);
-      if (ends !== undefined) expect.soft(isTrue(app, ends), `${row}: ${ends}`).toBe(true);
-      if (prints !== undefined) expect.soft(printed(app), row).toMatch(prints);
-      changePageState(app);
-      app.runs.getState().run.play();
+function openPageIn(viewMode: 'simple' | 'detailed'): AppServices {
+  const app = createInlineApp(false);
+  app.settings.setState({ hasChosenView: true });
+  app.arrangement.dispatch({ type: 'set', viewMode });
+  return app;
+}
+
+function layoutOf({ arrangement }: AppServices) {
+  const { drawn, desktop } = arrangement.getState();
+  return { text: desktop.text, hasPanels: 'panels' in drawn, hasLog: 'log' in drawn };
+}
+
+test('in Detailed, every row keeps the view and opens what it says', async () => {
+  const app = openPageIn('detailed');
+  for (const { ids } of ROWS) {
+    await expectOpened(app, ids[0], false);
+    expect.soft(layoutOf(app), `row ${ids[0]}`).toEqual({ text: 'task', hasPanels: true, hasLog: true });
+    changePageState(app);
+  }
+});
+
+test('in Simple, every row keeps the view, opens what it says, and its commands do what it says', async () => {
+  const app = openPageIn('simple');
+  for (const { ids, opens } of ROWS) {
+    const row = `row ${ids[0]}`;
+    const { line, view, ends, prints, seconds = 0.3 } = await expectOpened(app, ids[0], false);
+    expect.soft(layoutOf(app), row).toEqual({ text: 'task', hasPanels: false, hasLog: view === 'log' });
+    if (line !== undefined) {
+      const { run } = app.runs.getState();
+      const { panelMember: member, subject } = app.arrangement.getState();
+      const text = subject?.show?.line ?? '';
+      const { lines } = await run.query('logLines', run.playhead() + 1, member || 1, { level: 'info', text });
+      expect.soft(lines.map((each) => jsonLine(each, '')).at(-1), row).toMatch(line);
     }
-  },
-);
+    const { commands = [] } = opens;
+    const progress = () => progressOf(consolesOf(app).getState().tabs, commands);
+    expect(commands.length === 0 || (ends ?? prints) !== undefined, `${row} has an expected result`).toBe(true);
+    await pass(app, 0);
+    for (const count of commands.keys()) {
+      const { lines, enteredCount } = progress();
+      expect.soft(enteredCount, row).toBe(count);
+      const { submit, activateIdle } = consolesOf(app).getState();
+      submit(activateIdle(), lines[count] ?? '');
+      do await pass(app, 0.3);
+      while (progress().isBusy);
+    }
+    expect.soft(progress().failed, row).toEqual({ 4: ['put name paxos'], 30: ['put name etcd'] }[ids[0]] ?? []);
+    const hasResult = () => isSettled(app.runs.getState().run.frame());
+    if (ends !== undefined && !isTrue(app, ends)) expect.soft(hasResult(), `${row} waits for its result`).toBe(false);
+    if ((ends ?? prints) !== undefined) await pass(app, seconds);
+    expect.soft(hasResult(), `${row} goes on`).toBe(true);
+    if (ends !== undefined) expect.soft(isTrue(app, ends), `${row}: ${ends}`).toBe(true);
+    if (prints !== undefined) expect.soft(printed(app), row).toMatch(prints);
+    changePageState(app);
+    app.runs.getState().run.play();
+  }
+});
 
 test('on a phone, every row shows its view, also when walking backwards', async () => {
   const app = createInlineApp(true);

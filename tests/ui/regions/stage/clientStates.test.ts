@@ -28,11 +28,19 @@ function openCluster() {
     const seen: unknown[] = [];
     for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
       await run.advanceTo(run.live() + (seconds < 1 ? 500 : SECOND / 50));
-      if (read() !== undefined && read() !== seen.at(-1)) seen.push(read());
+      const value = read();
+      if (value !== undefined && value !== seen.at(-1)) seen.push(value);
     }
     return seen;
   }
-  return { run, type, cardOf };
+  /** Like `type`, but quicker, because it reads nothing on the way. */
+  async function enter(client: number, line: string, seconds = 0.2): Promise<void> {
+    await consoles.faultsLoaded;
+    void consoles.getState().shell(client)?.enter(line);
+    const end = run.live() + seconds * SECOND;
+    while (run.live() < end) await run.advanceTo(Math.min(end, run.live() + SECOND / 100));
+  }
+  return { run, type, enter, cardOf };
 }
 
 test('a card follows a put through a follower, and a linearizable get there', async () => {
@@ -61,49 +69,49 @@ test('a request and its response travel on the line, and the response stays mark
 });
 
 test('a card says why its request goes no further, unless that is withheld', async () => {
-  const { run, type } = openCluster();
-  await type(3, 'fault cut 1-3');
+  const { run, type, enter } = openCluster();
+  await enter(3, 'fault cut 1-3');
   expect((await type(1, 'put a 1')).at(-1)).toBe('lost on its way to n3');
-  await type(3, 'fault isolate 2', 3);
+  await enter(3, 'fault isolate 2', 3);
   expect((await type(2, 'put a 2')).at(-1)).toBe('waits for a leader');
   expect(cardViews(run, { outcomes: false }).map(({ result }) => result)).toEqual(['waiting', 'waiting']);
 });
 
 test('a watch counts the events that it lacks, and marks them when they arrive', async () => {
-  const { type, cardOf } = openCluster();
-  await type(1, 'watch a');
-  for (const line of ['fault isolate 1', 'put a 1', 'put b 1', 'put a 2']) await type(3, line);
+  const { enter, cardOf } = openCluster();
+  await enter(1, 'watch a');
+  for (const line of ['fault isolate 1', 'put a 1', 'put b 1', 'put a 2']) await enter(3, line);
   expect(cardOf(1)).toMatchObject({ result: '2 events behind', isLate: true, isDisconnected: false });
-  await type(3, 'fault heal', 0.5);
+  await enter(3, 'fault heal', 0.5);
   expect(cardOf(1)).toMatchObject({ result: 'PUT 2', note: 'got 2 late events', transit: { type: 'event' } });
-  await type(3, 'fault stop 1');
+  await enter(3, 'fault stop 1');
   expect(cardOf(1)).toMatchObject({ result: 'n1 is down', isDisconnected: true });
 });
 
 test('a lease runs down by the leader’s clock, has no number without a leader, and starts again', async () => {
-  const { run, type, cardOf } = openCluster();
+  const { run, type, enter, cardOf } = openCluster();
   const bar = () => cardOf(1)?.leases?.map(({ forms, note }) => [forms[0], note].filter(Boolean).join(', '))[0];
-  await type(3, 'fault clock 3 x2');
+  await enter(3, 'fault clock 3 x2');
   const times = await type(1, 'lease grant 10', 1.5, bar);
   expect([times[0], times[1], times.at(-1)]).toEqual(['lease 9.9 s', 'lease 9.8 s', 'lease 7.0 s']);
-  await type(1, `put k v --lease=${run.frame().leases[0]?.id}`);
+  await enter(1, `put k v --lease=${run.frame().leases[0]?.id}`);
   expect(cardViews(run, {}, drawnOf(['links']))).toMatchObject([
     { name: 'lease', member: 0, leases: [{ forms: { 0: 'k 6.6 s' } }] },
   ]);
   expect(cardViews(run, { internals: false })[0]?.leases).toMatchObject([{ forms: ['lease'], share: undefined }]);
   const [stopped, restarted] = await type(3, 'fault stop 3', 2.5, bar);
   expect([stopped, restarted]).toEqual(['lease, not counted down', 'lease 10 s, started again']);
-  await type(3, '', 12);
+  await enter(3, '', 12);
   expect(cardViews(run)).toEqual([]);
 });
 
 test('a lock has a holder and a queue, and no value that plays no part', async () => {
-  const { run, type } = openCluster();
-  for (const line of ['put a 1', 'put b 2', 'get a']) await type(1, line);
+  const { run, enter } = openCluster();
+  for (const line of ['put a 1', 'put b 2', 'get a']) await enter(1, line);
   expect(run.frame().askedKey).toBe('a');
-  await type(1, 'del a');
+  await enter(1, 'del a');
   expect(['a', 'b'].map((key) => isKeyKnown(run.frame(), key))).toEqual([false, true]);
-  for (const client of [1, 2, 3]) await type(client, 'lock job');
+  for (const client of [1, 2, 3]) await enter(client, 'lock job');
   expect(cardViews(run).map(({ result, leases }) => [result, leases?.length])).toEqual([
     ['holds the lock', 1],
     ['waits for client 1', 1],
@@ -120,9 +128,9 @@ test('the clients of a workload are one card', async () => {
 });
 
 test('a lease that a forced new cluster lacks has no bar', async () => {
-  const { run, type } = openCluster();
-  for (const line of ['lease grant 60', 'fault stop 1', 'lease grant 70', 'fault stop 2,3']) await type(3, line);
-  await type(3, 'fault start 1 --force-new-cluster', 4);
+  const { run, enter } = openCluster();
+  for (const line of ['lease grant 60', 'fault stop 1', 'lease grant 70', 'fault stop 2,3']) await enter(3, line);
+  await enter(3, 'fault start 1 --force-new-cluster', 4);
   expect(run.frame().leases.map(({ ttl }) => ttl)).toEqual([60]);
 });
 
@@ -135,52 +143,52 @@ test('many clients share the last card', async () => {
 });
 
 test('every write of a replaced leader is lost while its client waits', async () => {
-  const { run, type, cardOf } = openCluster();
-  await type(3, 'fault isolate 3');
-  await type(3, 'put a 1');
-  await type(2, 'put a 2 --endpoints=n3:2379', 3);
+  const { run, enter, cardOf } = openCluster();
+  await enter(3, 'fault isolate 3');
+  await enter(3, 'put a 1');
+  await enter(2, 'put a 2 --endpoints=n3:2379', 3);
   expect([3, 2].map((client) => cardOf(client)?.result)).toEqual(['lost, will time out', 'lost, will time out']);
-  await type(1, 'fault heal', 0.3);
+  await enter(1, 'fault heal', 0.3);
   expect(pageSentences(run.frame(), ['needed']).join(' ')).toContain('The write is lost, and its client waits for its timeout.');
 });
 
 test('a read at a member that is down does not wait for a majority', async () => {
-  const { run, type } = openCluster();
-  await type(3, 'fault stop 1,2', 3);
+  const { run, type, enter } = openCluster();
+  await enter(3, 'fault stop 1,2', 3);
   expect(await type(1, 'get a --consistency=s', 3)).toEqual(['n1 is down']);
   expect(pageSentences(run.frame(), ['needed']).join(' ')).not.toContain('waits until');
 });
 
 test('a watch whose member’s entries are held counts events, not revisions', async () => {
-  const { run, type, cardOf } = openCluster();
-  await type(1, 'watch a');
-  for (const line of ['fault hold MsgApp 3>1', 'put b 1']) await type(3, line);
+  const { run, enter, cardOf } = openCluster();
+  await enter(1, 'watch a');
+  for (const line of ['fault hold MsgApp 3>1', 'put b 1']) await enter(3, line);
   expect(cardOf(1)?.result).toBe('n1 is behind');
-  for (const line of ['put a 1', 'put a 2']) await type(3, line, 0.06);
+  for (const line of ['put a 1', 'put a 2']) await enter(3, line, 0.06);
   expect(cardOf(1)?.result).toBe('2 events behind');
   expect(run.frame().calls[0]?.watch).toMatchObject({ isBehind: true, awaited: 2 });
 });
 
 test('late events are counted without the list of changes, until an event comes in time', async () => {
-  const { run, type, cardOf } = openCluster();
-  await type(1, 'watch a');
-  for (const line of ['fault isolate 1', 'put a 1', 'put a 2', 'fault heal']) await type(3, line, 0.25);
+  const { run, enter, cardOf } = openCluster();
+  await enter(1, 'watch a');
+  for (const line of ['fault isolate 1', 'put a 1', 'put a 2', 'fault heal']) await enter(3, line, 0.25);
   expect(cardViews({ ...run, frame: () => ({ ...run.frame(), changeList: [] }) })[0]?.note).toBe('got 2 late events');
-  await type(3, 'put a 3');
+  await enter(3, 'put a 3');
   expect(cardOf(1)).toMatchObject({ result: 'PUT 3', note: undefined });
 });
 
 test('a lease whose revoke cannot commit ran out some time ago', async () => {
-  const { run, type, cardOf } = openCluster();
-  await type(3, 'lease grant 5');
-  await type(3, 'fault hold MsgAppResp all', 9);
-  await type(3, `lease timetolive ${run.frame().leases[0]?.id}`);
+  const { run, enter, cardOf } = openCluster();
+  await enter(3, 'lease grant 5');
+  await enter(3, 'fault hold MsgAppResp all', 9);
+  await enter(3, `lease timetolive ${run.frame().leases[0]?.id}`);
   expect(cardOf(3)).toMatchObject({ result: 'ran out 4 s ago', leases: [{ forms: { 0: 'lease ran out' } }] });
 });
 
 test('a small card keeps its name beside another client', async () => {
-  const { run, type } = openCluster();
-  for (const client of [1, 2]) await type(client, 'lock job');
+  const { run, enter } = openCluster();
+  for (const client of [1, 2]) await enter(client, 'lock job');
   const titles = (width: number) =>
     cardViews(run)
       .map((view) => cardRows(view, width, { wraps: false, rows: 2 }, { fontSize: 16, charWidth: 1 })[0])
