@@ -8,6 +8,10 @@ if (process.env.CHROME !== chromium.path) console.error(`Chromium: ${chromium.pa
 // Playwright loads this file again in each worker; the variable saves them the search.
 process.env.CHROME = chromium.path;
 
+// Playwright would report each of the service worker's hundreds of downloads. So `setOffline` does not reach that worker, and
+// offline.spec.ts takes its server down too.
+process.env.PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK = '1';
+
 /** A page lives for a few seconds, in which V8's optimizing compilers cost more than they save. */
 const NO_OPTIMIZER = '--js-flags=--no-maglev --no-turbofan';
 

@@ -19,28 +19,69 @@ import { chooseMenuItem, openShare, switchLanguage, whenAutosaving } from './nav
 
 test.use({ serviceWorkers: 'allow' });
 
+/** Serves a site as many hosts do. It redirects index.html as Go's file server does, and other files to a second path, as a CDN may. */
+async function openRedirectingHost(siteUrl: string) {
+  const server = createServer(async (request, response) => {
+    const path = request.url ?? '/';
+    if (host.isDown) return void response.destroy();
+    if (path.endsWith('/etcd/index.html')) return void response.writeHead(301, { location: './' }).end();
+    if (/\.(json|css|woff2)$/.test(path) && !path.startsWith('/moved/'))
+      return void response.writeHead(308, { location: `/moved${path}` }).end();
+    const file = await fetch(new URL(path.replace(/^\/moved/, ''), siteUrl));
+    response.writeHead(file.status, { 'content-type': file.headers.get('content-type') ?? '' });
+    response.end(Buffer.from(await file.arrayBuffer()));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo; // it listens on TCP
+  const url = `http://127.0.0.1:${port}${new URL(siteUrl).pathname}`;
+  const host = { url, isDown: false, close: () => server.close().closeAllConnections() };
+  return host;
+}
+
+/** Copies the build without its compressed files, which would hide an edit. */
+function copyOfBuild(): string {
+  const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
+  cpSync('dist', root, { recursive: true, filter: (file) => !/\.(gz|br)$/.test(file) });
+  return root;
+}
+
+/**
+ * The service worker of another version. Caching hundreds of files again would take seconds, so its list keeps only the first asset
+ * and the files from index.html on.
+ */
+function workerOfVersion(worker: string, version: string): string {
+  const renamed = worker.replace('.scope} ', `.scope} ${version}`);
+  const shortened = renamed.replace(/(assets\/[^,`]+,)[^`]+,(?=index\.html)/, '$1');
+  expect(renamed).not.toBe(worker);
+  expect(shortened).not.toBe(renamed);
+  return shortened;
+}
+
 test(
-  'after one visit it opens without a network, in both languages; a newer version is offered',
+  'after one visit to a host that redirects, it opens without a network, in both languages; a newer version is offered',
   MEMBER_WORKERS,
   async ({ page, context }) => {
-    const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
-    cpSync('dist', root, { recursive: true });
+    const root = copyOfBuild();
     const server = await serve({ root, base: '/class/etcd/' });
-    await page.goto(server.url);
+    const host = await openRedirectingHost(server.url);
+    await page.goto(host.url);
     await pauseWhenReady(page);
-    await page.evaluate(() => navigator.serviceWorker.ready);
-    await page.reload();
-    await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 
+    host.isDown = true;
     await context.setOffline(true);
-    await page.goto(`${server.url}?seed=3`);
-    await pauseWhenReady(page);
+    expect((await page.goto(`${host.url}run-1.schema.json`))?.status()).toBe(200);
+    for (const address of ['index.html', '?seed=3']) {
+      await page.goto(host.url + address);
+      await pauseWhenReady(page);
+    }
     await advanceBy(page, 1_000);
     await expectMemberWorkers(page, 5);
     await switchLanguage(page, 'zh');
     await openShare(page); // a chunk that the first visit did not load
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');
+    host.isDown = false;
     await context.setOffline(false);
 
     const editorFiles = readdirSync('dist/assets').filter((file) => /^(tools|compilerWorker)-.*\.js$/.test(file));
@@ -59,9 +100,7 @@ test(
     const index = join(root, 'index.html');
     writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<meta name="newer"><title>'));
     const worker = readFileSync(join(root, 'sw.js'), 'utf8');
-    const updated = worker.replace('.scope} ', '.scope} next');
-    expect(updated).not.toBe(worker);
-    writeFileSync(join(root, 'sw.js'), updated);
+    writeFileSync(join(root, 'sw.js'), workerOfVersion(worker, 'next'));
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     const updateButton = page.getByRole('button', { name: '更新' });
     await expect(updateButton).toBeVisible();
@@ -75,20 +114,20 @@ test(
 
     await test.step('a link of a newer format offers an update that the browser has not seen yet', async () => {
       writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<meta name="newest"><title>'));
-      writeFileSync(join(root, 'sw.js'), worker.replace('.scope} ', '.scope} last'));
+      writeFileSync(join(root, 'sw.js'), workerOfVersion(worker, 'last'));
       await page.evaluate(() => location.assign('#run=9.AAAA'));
       await page.getByRole('dialog').getByRole('button', { name: '更新' }).click();
       await expect(page.locator('meta[name=newest]')).toHaveCount(1);
       await pauseWhenReady(page);
     });
+    host.close();
     await server.close();
     rmSync(root, { recursive: true });
   },
 );
 
 test('after a deploy that deletes the old chunks, Reload installs the new version and keeps the run', async ({ page }) => {
-  const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
-  cpSync('dist', root, { recursive: true, filter: (file) => !/\.(gz|br)$/.test(file) });
+  const root = copyOfBuild();
   const server = await serve({ root });
   await openUnseeded(page, server.url);
   await whenAutosaving(page);
@@ -101,7 +140,7 @@ test('after a deploy that deletes the old chunks, Reload installs the new versio
   for (const file of ['index.html', 'sw.js', ...scripts.map((name) => `assets/${name}`)]) {
     const text = readFileSync(join(root, file), 'utf8');
     rmSync(join(root, file));
-    writeFileSync(join(root, renamed(file)), renamed(file === 'sw.js' ? text.replace('.scope} ', '.scope} next') : text));
+    writeFileSync(join(root, renamed(file)), renamed(file === 'sw.js' ? workerOfVersion(text, 'next') : text));
   }
 
   await chooseMenuItem(page, 'teach', 'writeLesson');
@@ -114,31 +153,4 @@ test('after a deploy that deletes the old chunks, Reload installs the new versio
   await expect(page.getByRole('textbox', { name: 'The lesson’s YAML' })).toBeFocused();
   await server.close();
   rmSync(root, { recursive: true });
-});
-
-test('behind a host that redirects, later visits open from the cache', async ({ page, context }) => {
-  const site = await serve({ root: 'dist' });
-  // Redirects index.html as Go's file server does, and every other file to a second path, as a CDN may.
-  const host = createServer(async (request, response) => {
-    const path = request.url ?? '/';
-    if (path === '/index.html') return void response.writeHead(301, { location: './' }).end();
-    if (/\.(json|css|woff2)$/.test(path) && !path.startsWith('/moved/'))
-      return void response.writeHead(308, { location: `/moved${path}` }).end();
-    const file = await fetch(new URL(path.replace(/^\/moved/, ''), site.url));
-    response.writeHead(file.status, { 'content-type': file.headers.get('content-type') ?? '' });
-    response.end(Buffer.from(await file.arrayBuffer()));
-  });
-  await once(host.listen(0, '127.0.0.1'), 'listening');
-  const { port } = host.address() as AddressInfo; // it listens on TCP
-  const url = `http://127.0.0.1:${port}/`;
-  await page.goto(url);
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  host.close().closeAllConnections();
-  await site.close();
-  await context.setOffline(true);
-  for (const address of ['', 'index.html?seed=3']) {
-    await page.goto(url + address);
-    await pauseWhenReady(page);
-  }
-  expect((await page.goto(`${url}run-1.schema.json`))?.status()).toBe(200);
 });
