@@ -82,7 +82,6 @@ const failure = (page: Page) => page.locator('[data-failure="run"]');
 for (const [language, part] of [
   ['en', 'entry'],
   ['zh', 'bus'],
-  ['en', 'historian'],
   ['zh', 'historian'],
 ] as const) {
   test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {

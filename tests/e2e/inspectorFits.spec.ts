@@ -5,9 +5,9 @@
  */
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
-import { test, whileVisible } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, allAgree, boxOf, openPage, ready, typeLine } from './helpers.ts';
-import { actionButton, chooseInMemberMenu, openConsole, openView, panel } from './navigation.ts';
+import { actionButton, chooseInMemberMenu, openConsole, openView, viewContent } from './navigation.ts';
 
 const SCREENS = [
   { name: 'a laptop', width: 1366, height: 657, presentation: false },
@@ -16,7 +16,7 @@ const SCREENS = [
 
 for (const { name, width, height, presentation } of SCREENS) {
   test(`the inspector's views fit on ${name}`, async ({ page }) => {
-    const inspector = panel(page, 'inspector');
+    const inspector = viewContent(page, 'inspector');
     const view = inspector.locator('[data-inspector-view]');
     const click = (label: string | RegExp) => inspector.getByRole('button', { name: label }).first().click();
     async function choose(label: RegExp) {
@@ -50,7 +50,7 @@ for (const { name, width, height, presentation } of SCREENS) {
       expect(await topOf('revision')).toBe(await topOf('currentTerm'));
       await click('Timers');
       await expect(view.getByText('Next quorum check')).toBeInViewport({ ratio: 1 });
-      await whileVisible(page, () => expectAccessible(page));
+      await expectAccessible(page, { within: '[data-region="panel"]' });
     });
 
     await test.step('a request, its entry and one of its events', async () => {

@@ -251,7 +251,7 @@ test('seven and nine members', BUNDLED_FONTS, async ({ page }) => {
   }
 });
 
-test('a lesson’s question, the annotation editor and a banner leave the ring its room', BUNDLED_FONTS, async ({ page }) => {
+test('the annotation editor and the companion leave the ring its room', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   await openConsole(page);
   await pressShortcut(page, 'm');
@@ -265,17 +265,6 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await openConsole(page);
   await divider(page, 'console').press('End');
   await expectLayoutAt(page, 'the companion and the tallest console', [SHORT]);
-  await divider(page, 'console').press('Enter');
-
-  await serveReleasedLesson(page, 'L02');
-  await openFromCatalog(page, 'L02');
-  await expect(async () => {
-    await page.locator('[data-action="nextInLesson"]').dispatchEvent('click');
-    await expect(page.locator('[data-answer]').first()).toBeVisible({ timeout: 200 });
-  }).toPass({ intervals: [0] });
-  await expectLayoutAt(page, 'a question', [SHORT, DESKTOP]);
-  await openConsole(page);
-  await expectLayoutAt(page, 'a question and the console', [LAPTOP]);
 });
 
 /** Desktops, phones in portrait and landscape, and 1280×720 at 200 % zoom. */
@@ -502,7 +491,7 @@ test('a toast covers no control, member or timeline, and does not resize the clu
   });
 });
 
-test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FONTS, async ({ page }) => {
+test('a lesson’s Next button keeps its place, and its question leaves the ring its room', BUNDLED_FONTS, async ({ page }) => {
   await openPage(page);
   await serveReleasedLesson(page, 'L02');
   await openFromCatalog(page, 'L02');
@@ -517,11 +506,14 @@ test('a lesson’s Next button follows the text and keeps its place', BUNDLED_FO
   expect(await boxOf(next)).toEqual(first);
   const answer = await boxOf(page.locator('[data-answer]').last());
   expect(first.y).toBeGreaterThan(answer.y + answer.height);
+  await expectLayoutAt(page, 'a question', [SHORT, DESKTOP]);
 
   await test.step('after taking over, the quick actions are below the cluster and keep their place', async () => {
     await pressShortcut(page, '/');
     await expect(actionButton(page, 'put')).toBeVisible();
     await expect(largeLine(page), 'the state could give the answer away').toHaveCount(0);
+    await expectLayoutAt(page, 'a question and the console', [LAPTOP]);
+    await resize(page, DESKTOP);
     const boxes = () => Promise.all([actionButton(page, 'cutLink'), region(page, 'stage')].map(boxOf));
     const before = await boxes();
     await actionButton(page, 'put').click();

@@ -250,7 +250,8 @@ export async function expectLayout(
     violations = violationsOf(measured, size);
     // Measure again while the violations change: something is still moving.
   } while (Object.values(violations).some((each) => each.length > 0) && JSON.stringify(violations) !== before);
-  for (const [rule, found] of Object.entries(violations)) expect.soft(found, rule).toEqual([]);
+  const broken = Object.entries(violations).filter(([, found]) => found.length > 0);
+  expect.soft(Object.fromEntries(broken), 'broken layout rules').toEqual({});
 }
 
 /** The box that the ring is promised in every desktop window from 1280×600 up, px. */

@@ -113,7 +113,7 @@ test('the writes on both sides of a partition can be read in full', async ({ pag
   ] as const) {
     await page.setViewportSize({ width: 1280, height: 720 });
     if (members > 3) await switchLanguage(page, language);
-    await page.evaluate(`etcdscope.open({ scenario: { members: ${members}, seed: 1 } })`);
+    await page.evaluate(`etcdscope.open({ scenario: { members: ${members}, seed: 1 } }).pause()`);
     await pauseWhenReady(page);
     await advanceUntil(page, (run) => run.frame().members.every(({ leader, commitIndex }) => leader > 0 && commitIndex > 0));
     const old = (await leaderOf(page)).leader;

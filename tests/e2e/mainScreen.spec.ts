@@ -11,7 +11,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { isPanel, PANELS, VIEWS } from '../../src/ui/core/views/viewIds.ts';
 import { test } from './fixtures.ts';
 import { changeList, headline, largeLine, nowRow } from './headline.ts';
-import { advanceBy, boxOf, leaderOf, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, boxOf, leaderOf, openPage, prompt, ready, runLine, SECOND, typeLine } from './helpers.ts';
 import { lineCountOf } from './layoutChecks.ts';
 import {
   actionButton,
@@ -50,17 +50,22 @@ async function expectWholeLines(list: Locator): Promise<void> {
 }
 
 /** `releasedHeight` is that of the cluster in release b20cb4c2. */
-const ROOM = [
-  { size: LAPTOP, presentation: false, outputLines: 10, listLines: 4, releasedHeight: 500 },
-  { size: { width: 1280, height: 720 }, presentation: true, outputLines: 7, listLines: 4, releasedHeight: 534 },
-  { size: { width: 1280, height: 551 }, presentation: true, outputLines: 4, listLines: 2, releasedHeight: 396 },
-];
+const ROOMS = [
+  { presentation: false, windows: [{ size: LAPTOP, outputLines: 10, listLines: 4, releasedHeight: 500 }] },
+  {
+    presentation: true,
+    windows: [
+      { size: { width: 1280, height: 720 }, outputLines: 7, listLines: 4, releasedHeight: 534 },
+      { size: { width: 1280, height: 551 }, outputLines: 4, listLines: 2, releasedHeight: 396 },
+    ],
+  },
+] as const;
 
-for (const { size, presentation, outputLines, listLines, releasedHeight } of ROOM)
-  test(`at ${size.width}×${size.height}, the console, the list and the cluster have room, and show whole lines`, async ({
+for (const { presentation, windows } of ROOMS)
+  test(`on a ${presentation ? 'projector' : 'laptop'}, the console, the list and the cluster have room, and show whole lines`, async ({
     page,
   }) => {
-    await page.setViewportSize(size);
+    await page.setViewportSize(windows[0].size);
     await openPage(page, { presentation });
     await openConsole(page);
     if (presentation) await splitConsole(page);
@@ -71,17 +76,23 @@ for (const { size, presentation, outputLines, listLines, releasedHeight } of ROO
     // A partition makes the log higher.
     await actionButton(page, 'split').click();
     await advanceBy(page, 3 * SECOND);
-
     const outputs = await page.getByRole('log').all();
     expect(outputs).toHaveLength(presentation ? 2 : 1);
-    for (const output of outputs) expect(await lineCountOf(output)).toBeGreaterThanOrEqual(outputLines);
-    expect(await lineCountOf(listScroller(page))).toBeGreaterThanOrEqual(listLines);
-    await expect(nowRow(page)).toBeInViewport({ ratio: 1 });
-    expect((await stageBox(page)).height).toBeGreaterThanOrEqual(0.9 * releasedHeight);
 
-    await page.setViewportSize({ ...size, height: size.height + 13 });
-    await expectWholeLines(listScroller(page));
-    await expectWholeLines(page.getByRole('log').last());
+    for (const { size, outputLines, listLines, releasedHeight } of windows)
+      await test.step(`${size.width}×${size.height}`, async () => {
+        await page.setViewportSize(size);
+        await ready(page);
+        for (const output of outputs) expect(await lineCountOf(output)).toBeGreaterThanOrEqual(outputLines);
+        expect(await lineCountOf(listScroller(page))).toBeGreaterThanOrEqual(listLines);
+        await expect(nowRow(page)).toBeInViewport({ ratio: 1 });
+        expect((await stageBox(page)).height).toBeGreaterThanOrEqual(0.9 * releasedHeight);
+
+        await page.setViewportSize({ ...size, height: size.height + 13 });
+        await expectWholeLines(listScroller(page));
+        await expectWholeLines(page.getByRole('log').last());
+      });
+
     await openView(page, 'events');
     await expectWholeLines(viewContent(page, 'events').getByRole('listbox'));
     await openView(page, 'memberLog');

@@ -7,16 +7,17 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, leaderOf, openPage, pause, SECOND } from './helpers.ts';
+import { advanceBy, inPage, leaderOf, openPage, pause, SECOND } from './helpers.ts';
 import { actionButton, chooseMenuItem, menuButton } from './navigation.ts';
 
+const SHORT = { width: 1280, height: 600 };
 /** A width at or near the narrow end of each layout of the top bar. */
 const WIDTHS = [1800, 1600, 1440, 1360, 1280, 1200, 1100, 1020, 1000, 820, 720, 480, 380, 320];
 
 /** Opens a menu with this key, checks it and closes it. */
 async function expectMenuFits(page: Page, opener: Locator, key = 'Enter'): Promise<void> {
   await opener.press(key);
-  const menu = page.getByRole('menu');
+  const menu = page.locator('[role="menu"]:visible');
   await expect(menu.locator('[data-choice]:focus')).toBeVisible();
   await expect(menu).toBeInViewport({ ratio: 0.99 });
   expect.soft(await menu.evaluate((card) => card.scrollHeight - card.clientHeight), `the menu of ${opener} scrolls`).toBe(0);
@@ -36,38 +37,46 @@ function misplacedButtons(page: Page): Promise<readonly string[]> {
   );
 }
 
-for (const language of ['en', 'zh'] as const) {
-  for (const presentation of [false, true]) {
-    test(`menus and top bar fit, ${language}${presentation ? ', presentation mode' : ''}`, async ({ page }) => {
-      await page.setViewportSize({ width: 1280, height: 600 });
-      await openPage(page, { language, presentation });
-      // A replaced run adds a button to the bar and items to the Runs menu.
-      await actionButton(page, 'stopLeader').click();
-      await chooseMenuItem(page, 'cluster', 'reset');
-      await expect(page.locator('[data-action="backToMyRun"]')).toBeVisible();
-      await pause(page);
-      await advanceBy(page, SECOND);
+async function expectAllMenusFit(page: Page): Promise<void> {
+  for (const opener of await page.locator('[data-region="topbar"] [data-menu] > button:visible').all())
+    await expectMenuFits(page, opener);
+  const { leader } = await leaderOf(page);
+  for (const member of [leader, (leader % 5) + 1]) await expectMenuFits(page, page.locator(`[data-stage-member="${member}"]`));
+  await expectMenuFits(page, page.locator('[data-link="1-2"]'), 'm');
+}
 
-      await test.step('no menu scrolls at 1280×600', async () => {
-        for (const opener of await page.locator('[data-region="topbar"] [data-menu] > button:visible').all())
-          await expectMenuFits(page, opener);
-        const { leader } = await leaderOf(page);
-        for (const member of [leader, (leader % 5) + 1])
-          await expectMenuFits(page, page.locator(`[data-stage-member="${member}"]`));
-        await expectMenuFits(page, page.locator('[data-link="1-2"]'), 'm');
-      });
-
-      await test.step('the top bar fits at every width', async () => {
-        await page.locator('[data-action="stepBack"]').click();
-        for (const width of WIDTHS) {
-          await page.setViewportSize({ width, height: 600 });
-          await expect(page.locator('[data-region="transport"]')).toHaveCount(width < 720 ? 1 : 0);
-          await expect.poll(() => misplacedButtons(page), `at ${width} px`).toEqual([]);
-        }
-      });
-    });
+async function expectTopBarFits(page: Page): Promise<void> {
+  for (const width of WIDTHS) {
+    await page.setViewportSize({ width, height: 600 });
+    await expect(page.locator('[data-region="transport"]')).toHaveCount(width < 720 ? 1 : 0);
+    await expect.poll(() => misplacedButtons(page), `at ${width} px`).toEqual([]);
   }
 }
+
+for (const language of ['en', 'zh'] as const)
+  test(`no menu scrolls at 1280×600, and the top bar fits at every width, ${language}`, async ({ page }) => {
+    await page.setViewportSize(SHORT);
+    await openPage(page, { language });
+    // A replaced run adds a button to the bar and items to the Runs menu.
+    await actionButton(page, 'stopLeader').click();
+    await chooseMenuItem(page, 'cluster', 'reset');
+    await expect(page.locator('[data-action="backToMyRun"]')).toBeVisible();
+    await pause(page);
+    await advanceBy(page, SECOND);
+    await expectAllMenusFit(page);
+    await page.locator('[data-action="stepBack"]').click();
+    await expectTopBarFits(page);
+
+    await test.step('in presentation mode', async () => {
+      await page.setViewportSize(SHORT);
+      await chooseMenuItem(page, 'teach', 'presentationMode');
+      await expect(page.locator('html')).toHaveAttribute('data-mode', 'projector');
+      await inPage(page, (run) => run.backToLive());
+      await expectAllMenusFit(page);
+      await page.locator('[data-action="stepBack"]').click();
+      await expectTopBarFits(page);
+    });
+  });
 
 test('a phone reaches Figure 2 and homework from its More menu', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });

@@ -92,17 +92,15 @@ test('installed from a tarball', async ({ page }) => {
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
 });
 
-test('installed from a git URL, it is built once, and has the command and the page', () => {
-  npm(folder, ['install', `git+${pathToFileURL(published())}`], ALLOW_GIT);
+test('installed from a git URL, it is built once, but npm install in a checkout builds nothing', () => {
+  const checkout = published();
+  npm(folder, ['install', `git+${pathToFileURL(checkout)}`], ALLOW_GIT);
   const page = join(folder, 'node_modules/etcdscope/dist');
   expect(readdirSync(page)).toContain('index.html');
   expect(readFileSync(join(page, 'builds.txt'), 'utf8')).toBe('built\n');
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
   expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
-});
 
-test('npm install in a checkout builds nothing', () => {
-  const checkout = published();
   npm(checkout, ['install']);
   expect(existsSync(join(checkout, 'dist'))).toBe(false);
 });

@@ -11,7 +11,6 @@ import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
-  advanceUntil,
   advanceUntilAnswered,
   inPage,
   leaderOf,
@@ -245,29 +244,9 @@ test('a command, its log entry, its revision and its watch event are highlighted
   });
 });
 
-test('a stopped member has no store to show, but its earlier state is available', async ({ page }) => {
-  await openPage(page);
-  const leader = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'leader')?.ordinal ?? 0);
-  const before = await inPage(page, (run) => run.live());
-  await inPage(page, (run, member) => void run.act({ type: 'crash', member }), leader);
-  await advanceUntil(page, (run, old) => run.frame().members.some(({ role, ordinal }) => role === 'leader' && ordinal !== old), {
-    arg: leader,
-  });
-  await openView(page, 'keys');
-  const keys = panel(page, 'keys');
-  await page.locator('[data-menu="storeMember"] > button').click();
-  await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
-  await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
-  await openView(page, 'memberLog');
-  await panel(page, 'memberLog').getByRole('button', { name: 'Member to inspect' }).click();
-  await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
-  await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
-  await inPage(page, (run, time) => run.seek(time - 1_000), before);
-  await expect(keys.locator('[data-key="color"]')).toBeVisible();
-});
-
 test('the server log keeps its member while there is no leader, and while the user reads earlier lines', async ({ page }) => {
   await openPage(page);
+  const beforeCrash = await inPage(page, (run) => run.live());
   const { leader } = await leaderOf(page);
   await openView(page, 'memberLog');
   const log = panel(page, 'memberLog');
@@ -286,24 +265,34 @@ test('the server log keeps its member while there is no leader, and while the us
 
   await page.mouse.wheel(0, 100_000);
   await expect(shownMember).toHaveAttribute('data-member', String(successor));
-});
 
-test('debug lines of Raft and the server are shown on request', async ({ page }) => {
-  await openPage(page);
-  const follower = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'follower')?.ordinal ?? 0);
-  await inPage(page, (run, member) => void run.act({ type: 'crash', member }), follower);
-  await advanceBy(page, SECOND);
-  await openView(page, 'memberLog');
-  const log = panel(page, 'memberLog');
-  await log.getByRole('button', { name: 'Member to inspect' }).click();
-  await page.getByRole('menuitemradio', { name: 'Current leader' }).click();
-  await expect(log.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
-  await expect(log.locator('[data-level="debug"]')).toHaveCount(0);
-  await log.getByRole('button', { name: 'Minimum level' }).click();
-  await page.getByRole('menuitemradio', { name: 'debug' }).click();
-  const debug = log.locator('[data-level="debug"]');
-  await expect(debug.filter({ hasText: 'applyEntryNormal' }).first()).toBeAttached();
-  await expect(debug.filter({ hasText: 'because it is unreachable' }).first()).toBeAttached();
+  await test.step('debug lines of Raft and the server are shown on request', async () => {
+    await log.getByRole('button', { name: 'Member to inspect' }).click();
+    await page.getByRole('menuitemradio', { name: 'Current leader' }).click();
+    await expect(log.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
+    await expect(log.locator('[data-level="debug"]')).toHaveCount(0);
+    await log.getByRole('button', { name: 'Minimum level' }).click();
+    await page.getByRole('menuitemradio', { name: 'debug' }).click();
+    const debug = log.locator('[data-level="debug"]');
+    await expect(debug.filter({ hasText: 'applyEntryNormal' }).first()).toBeAttached();
+    await expect(debug.filter({ hasText: 'because it is unreachable' }).first()).toBeAttached();
+  });
+
+  await test.step('a stopped member has no store to show, but its earlier state is available', async () => {
+    await openView(page, 'keys');
+    const keys = panel(page, 'keys');
+    await page.locator('[data-menu="storeMember"] > button').click();
+    await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
+    await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
+    await openView(page, 'memberLog');
+    await log.getByRole('button', { name: 'Minimum level' }).click();
+    await page.getByRole('menuitemradio', { name: 'info' }).click();
+    await log.getByRole('button', { name: 'Member to inspect' }).click();
+    await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
+    await expect(log.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
+    await inPage(page, (run, time) => run.seek(time - 1_000), beforeCrash);
+    await expect(keys.locator('[data-key="color"]')).toBeVisible();
+  });
 });
 
 test('each panel is accessible; watches and leases show their state, with and without a leader', async ({ page }) => {

@@ -1,5 +1,6 @@
 /**
- * Six tasks that Raft courses set, on the paper's cluster. Every fault and put is made by pointer; only time is advanced by script.
+ * Six tasks that Raft courses set, on the paper's cluster. Each kind of fault, and every put, is made by pointer. Repeated
+ * crashes, starts and timeouts are made by script.
  *
  * @covers src/ui/regions/stage/menus
  * @covers src/ui/features/clusterKind
@@ -20,6 +21,11 @@ test.beforeEach(({ page }) => openUnseeded(page, './?preset=paper&seed=1'));
 async function perform(page: Page, member: number, ...items: readonly [string, ...string[]]): Promise<void> {
   await chooseInMemberMenu(page, member, ...items);
   await advanceBy(page, MOMENT);
+}
+
+/** Does what an item of a member's menu does. Other steps of this file click these items. */
+async function act(page: Page, type: 'crash' | 'restart' | 'electionTimeout', member: number): Promise<void> {
+  await inPage(page, (run, action) => run.act(action), type === 'electionTimeout' ? { type, members: [member] } : { type, member });
 }
 
 /** @returns the members in the order of the ring, beginning with the leader */
@@ -70,7 +76,7 @@ test('an entry whose AppendEntries were dropped is overwritten after its leader 
 
 test('terms rise without a leader while three of five are down, and one is elected when a third runs', async ({ page }) => {
   const [leader, second, third] = await electFirstLeader(page);
-  for (const member of [leader, second, third]) await chooseInMemberMenu(page, member, 'Crash');
+  for (const member of [leader, second, third]) await act(page, 'crash', member);
   await advanceBy(page, 7 * SECOND);
   expect(await highestTerm(page)).toBeGreaterThan(3);
   expect(await leaders(page)).toEqual([]);
@@ -125,14 +131,14 @@ async function playFigure8(page: Page): ReturnType<typeof electFirstLeader> {
     await expectLogs(page, servers, '1 2 / 1 2 / 1 / 1 / 1');
   });
   await test.step('(b) S5 leads term 3, and replicates nothing', async () => {
-    await chooseInMemberMenu(page, s1, 'Crash');
+    await act(page, 'crash', s1);
     await actionButton(page, 'heal').click();
     await chooseInMemberMenu(page, s5, 'Links', 'Drop its AppendEntries');
     await perform(page, s5, 'Trigger election timeout');
     await expectLogs(page, servers, '1 2 / 1 2 / 1 / 1 / 1 3');
   });
   await test.step('(c) S1 leads term 4, and its old entry reaches a majority without being committed', async () => {
-    await chooseInMemberMenu(page, s5, 'Crash');
+    await act(page, 'crash', s5);
     await chooseInMemberMenu(page, s1, 'Links', `Cut n${s1}–n${s4}`);
     await restartAndCampaign(page, s1);
     const hasEntry = () => inPage(page, (run, member) => run.frame().members[member - 1]?.log.end !== 2, s3);
@@ -153,13 +159,15 @@ async function nextStep(page: Page): Promise<void> {
 
 /** The first timeout only reaches the term in which a majority has already voted. */
 async function restartAndCampaign(page: Page, member: number): Promise<void> {
-  await perform(page, member, 'Start');
-  await perform(page, member, 'Trigger election timeout');
-  await chooseInMemberMenu(page, member, 'Trigger election timeout');
+  await act(page, 'restart', member);
+  await advanceBy(page, MOMENT);
+  await act(page, 'electionTimeout', member);
+  await advanceBy(page, MOMENT);
+  await act(page, 'electionTimeout', member);
 }
 
 async function crashS1AndRestartS5(page: Page, s1: number, s5: number): Promise<void> {
-  await chooseInMemberMenu(page, s1, 'Crash');
+  await act(page, 'crash', s1);
   await chooseInMemberMenu(page, s5, 'Links', 'Stop dropping');
   await restartAndCampaign(page, s5);
   await advanceUntil(page, allAgree);

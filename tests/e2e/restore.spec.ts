@@ -27,7 +27,7 @@ import { backToLiveButton, menuButton, menuItem, openConsole, undoButton } from 
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
-  await openConsole(page);
+  await prompt(page).focus();
   const before = (await consoleLines(page)).length;
   await typeLine(page, line);
   for (let tenths = 0; tenths < 100; tenths++) {

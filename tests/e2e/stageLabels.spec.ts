@@ -8,7 +8,7 @@ import { between, createPrng, type Prng, pick, utf8Encode, ZERO_ID } from '../..
 import type { Action } from '../../src/workers/index.ts';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { test } from './fixtures.ts';
-import { inPage, openPage, ready, SECOND } from './helpers.ts';
+import { advanceBy, inPage, openPage, ready, SECOND } from './helpers.ts';
 import { chooseMenuItem, memberMenuItem } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
@@ -177,7 +177,7 @@ test('messages are listed for screen readers, until View turns their labels off 
 test('a link among nine members on a phone is cut and healed from the menu of a member', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openPage(page);
-  await page.evaluate(() => void window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }));
+  await page.evaluate(() => window.etcdscope?.open({ scenario: { members: 9, seed: 7 } }).pause());
   await ready(page);
   for (const [name, cut] of [
     ['Cut n7–n3', 'both'],
@@ -189,6 +189,7 @@ test('a link among nine members on a phone is cut and healed from the menu of a 
     await expect(item).toBeInViewport({ ratio: 1 });
     expect((await item.boundingBox())?.height).toBeGreaterThanOrEqual(24);
     await item.click();
+    await advanceBy(page, 1_000);
     await expect(page.locator('[data-link="3-7"]')).toHaveAttribute('data-cut', cut);
   }
   await test.step('the menu and More stay inside a window that has no room beside the member', async () => {

@@ -11,16 +11,24 @@ import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, prompt, runLine } f
 import { actionButton, chooseClusterSize, chooseMenuItem, menuItem, openConsole, pressShortcut } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
-const around = (length: number) => [length - 1, length, length + 1];
-
-const THRESHOLDS = [
-  ...around(560).map((width) => [width, 360]),
-  ...around(720).map((width) => [width, 560]),
-  ...around(900).map((width) => [width, 460]),
-  ...around(1600).map((width) => [width, 720]),
-  [900, 459],
-  [720, 559],
+/** The smallest window of each layout, which leaves the least room for the labels of a language. */
+const SMALLEST = [
   [320, 480],
+  [560, 360],
+  [720, 560],
+  [900, 460],
+  [1600, 720],
+] as const;
+
+/** The thresholds are the same in every language, so English alone also tests the windows beside them. */
+const BESIDE_THRESHOLDS = [
+  [559, 360],
+  [561, 360],
+  [719, 560],
+  [720, 559],
+  [899, 460],
+  [900, 459],
+  [1599, 720],
 ] as const;
 
 /** For each item that can leave its bar, a row of the menu that stands in for it. */
@@ -85,11 +93,11 @@ for (const language of ['en', 'zh'] as const) {
     await advanceBy(page, 1_000);
     await prompt(page).press('Escape');
     let inMenus = 0;
-    for (const [width = 0, height = 0] of THRESHOLDS) {
+    for (const [width, height] of language === 'en' ? [...SMALLEST, ...BESIDE_THRESHOLDS] : SMALLEST) {
       await resize(page, width, height);
       inMenus += await expectActionsReachable(page, `${width}×${height}`);
     }
-    expect(inMenus).toBeGreaterThan(10);
+    expect(inMenus).toBeGreaterThan(language === 'en' ? 10 : 5);
 
     await resize(page, 1280, 720);
     await chooseMenuItem(page, 'teach', 'presentationMode');
