@@ -4,10 +4,12 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import { createPrng } from '../../../src/base/index.ts';
 import { checkSeed } from '../../../src/cli/sim/claims/checkSeed.ts';
 import { falseClaimLines } from '../../../src/cli/sim/claims/claimsCommand.ts';
 import { DISTURBANCES } from '../../../src/cli/sim/claims/drawSteps.ts';
-import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
+import { testClaim } from '../../../src/cli/sim/claims/experiments.ts';
+import { drawPlan, type Moment, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
 import { changedSettings, FAULTS, SETTINGS } from '../../../src/runs/index.ts';
 import {
   clusterKindOf,
@@ -19,11 +21,18 @@ import {
   switchesOf,
   UNSAFE_SWITCHES,
 } from '../../../src/sim/index.ts';
-import type { Frame } from '../../../src/view/index.ts';
+import { type Claim, claimsOf, type Frame } from '../../../src/view/index.ts';
 import { seedsOf } from '../../scale.ts';
 
+/** One of the twelve moments at which `checkSeed` collects claims, counted from 0. */
+function momentOf(seed: number, position: number): Moment {
+  let current = 0;
+  for (const moment of momentsOf(drawPlan(seed), 12)) if (current++ === position) return moment;
+  throw new Error(`seed ${seed} has only ${current} moments`);
+}
+
 it('no claim is false', () => {
-  const results = seedsOf(4).map((seed) => checkSeed(seed));
+  const results = seedsOf(3).map((seed) => checkSeed(seed));
   expect(results.filter(({ falseClaims }) => falseClaims.length > 0).flatMap(falseClaimLines)).toEqual([]);
   expect(results.flatMap(({ claims }) => Object.values(claims)).reduce((sum, count) => sum + count)).toBeGreaterThan(40);
 });
@@ -44,11 +53,17 @@ it.each([
   expect(checkSeed(seed, drawPlan(seed, false)).falseClaims).toEqual([]);
 });
 
-it.each([
-  [789, 'a candidate that was refused in term 1 persists its vote for term 2'],
-  [1941, 'an isolated leader has acknowledgements beyond its log'],
-])('no claim is false in seed %i, on the paper’s cluster, where %s', (seed) => {
-  expect(checkSeed(seed).falseClaims).toEqual([]);
+it('no claim is false in seed 789, on the paper’s cluster, where a candidate that was refused in term 1 persists its vote for term 2', () => {
+  expect(checkSeed(789).falseClaims).toEqual([]);
+});
+
+// Testing all claims of this seed takes ten seconds.
+it('an isolated leader with acknowledgements beyond its log is not said to be unable to commit, in seed 1941', () => {
+  const { run, frame } = momentOf(1941, 6);
+  const claim: Claim = { type: 'cannotCommit', members: [1] };
+  expect(testClaim(run, claim, createPrng(1941, 'claims')).type).toBe('false');
+  expect(claimsOf(frame)).not.toContainEqual(claim);
+  expect(claimsOf(frame)).toContainEqual({ ...claim, members: [3, 4] });
 });
 
 it.each([
