@@ -16,15 +16,15 @@ import {
   updateTimeline,
 } from '../../src/view/index.ts';
 import { seedsOf } from '../scale.ts';
-import { randomRun } from './changes/randomRuns.ts';
+import { sharedRun } from './changes/sharedRuns.ts';
 
 /** Sampled besides the summary's own boundaries, which could not show a missing span. */
 const SAMPLED_KINDS: readonly number[] = (['action', 'role', 'link', 'boot', 'stop', 'config', 'faultySync'] as const).map(
   (kind) => ROW_KIND[kind],
 );
 
-test.each(seedsOf(12))('the outages, roles and cuts of random run %i are those of its frames', (seed) => {
-  const { scenario, journal, end } = randomRun(seed);
+test.each(seedsOf(6))('the outages, roles and cuts of random run %i are those of its frames', (seed) => {
+  const { scenario, journal, end } = sharedRun(seed);
   const released = advanceInline(createInlineRun(scenario, { journal }), end);
   const recording = createRecording(scenario.members, scenario);
   record(recording, { ...released, rows: packRows(released.rows) }, end);

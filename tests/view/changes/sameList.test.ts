@@ -3,6 +3,7 @@
  *
  * @module-tag long
  */
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { below, createPrng, pack, pick, unpack } from '../../../src/base/index.ts';
 import { MEMBER_NAMES } from '../../../src/cli/sim/claims/moments.ts';
@@ -29,7 +30,8 @@ import {
   type ViewCheckpoint,
 } from '../../../src/view/index.ts';
 import { seedsOf } from '../../scale.ts';
-import { type RecordedRun, randomRun } from './randomRuns.ts';
+import type { RecordedRun } from './randomRuns.ts';
+import { sharedRun } from './sharedRuns.ts';
 
 const LANGUAGES = [ENGLISH, await loadMessages('zh')];
 const UNTAUGHT =
@@ -72,12 +74,15 @@ function play({ scenario, journal, rows, end }: RecordedRun) {
 }
 
 test.each(seedsOf(2, [2, 77, 84]))('seed %i has one list, however the playhead gets there', (seed) => {
-  const recorded = randomRun(seed);
+  const recorded = sharedRun(seed);
   const { scenario, journal, end } = recorded;
   const stops = play(recorded);
   const prng = createPrng(seed, 'seeks');
   const expectSame = (view: FrameBuilder, some: typeof stops, how: string) => {
-    for (const { live, list } of some) expect(listOf(project(view, live - 1)), `${how} at ${live - 1}`).toEqual(list);
+    for (const { live, list } of some) {
+      const shown = listOf(project(view, live - 1));
+      if (!isDeepStrictEqual(shown, list)) expect(shown, `${how} at ${live - 1}`).toEqual(list);
+    }
   };
   const someOf = (all: typeof stops) => Array.from({ length: 2 }, () => pick(prng, all));
 

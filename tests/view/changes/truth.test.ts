@@ -11,13 +11,13 @@ import { ENGLISH, loadMessages } from '../../../src/i18n/index.ts';
 import { seedsOf } from '../../scale.ts';
 import { checkRun, type Verdict } from './checkRun.ts';
 import { CHANGE_CHECKS } from './oracle.ts';
-import { randomRun } from './randomRuns.ts';
+import { sharedRun } from './sharedRuns.ts';
 import { stagedRun } from './stagedRuns.ts';
 
 const RUNS = [
-  ...seedsOf(1, [4, 31, 537]).map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'page' })),
+  ...seedsOf(1, [4, 31, 537]).map((seed) => ({ kind: 'random', seed, play: sharedRun, part: 'page' })),
   // These reach the rare types of change. In the last, a row names a member long after its failed start.
-  ...[2, 20, 22, 23, 37, 41, 77, 84, 99, 124, 141].map((seed) => ({ kind: 'random', seed, play: randomRun, part: 'list' })),
+  ...[2, 20, 22, 23, 37, 41, 77, 84, 99, 124, 141].map((seed) => ({ kind: 'random', seed, play: sharedRun, part: 'list' })),
   ...seedsOf(1, [1, 2]).map((seed) => ({ kind: 'staged', seed, play: stagedRun, part: 'page' })),
 ];
 const verdicts = new Map<object, Verdict>();

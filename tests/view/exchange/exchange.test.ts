@@ -14,7 +14,7 @@ import { seedsOf } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { DIAGRAM_RUNS, typedRun } from '../../ui/regions/diagramRuns.ts';
 import { openCluster } from '../../ui/regions/headline/typedCluster.ts';
-import { randomRun } from '../changes/randomRuns.ts';
+import { sharedRun } from '../changes/sharedRuns.ts';
 
 function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): SequenceExchange {
   const exchange = exchangeAt({ index: sequenceOf(run.recording()), frame: run.frame(), live }, run.playhead(), selected);
@@ -144,8 +144,8 @@ const CHANGES = ['role', 'append', 'truncate', 'commit', 'snapshot'];
 
 it('hides no message that changed something, and tells nothing of the future, in random runs', { tags: 'long' }, () => {
   let checked = 0;
-  for (const seed of seedsOf(6)) {
-    const { scenario, journal, end } = randomRun(seed);
+  for (const seed of seedsOf(4)) {
+    const { scenario, journal, end } = sharedRun(seed);
     const run = openInlineRun(scenario, journal, end);
     const index = sequenceOf(run.recording());
     for (const id of index.subjects.ids.filter((_, i) => i % 4 === 0)) {

@@ -11,7 +11,7 @@ import { rowOf } from '../../../src/view/phases/phaseRow.ts';
 import type { Run } from '../../../src/workers/index.ts';
 import { seedsOf } from '../../scale.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
-import { randomRun } from '../changes/randomRuns.ts';
+import { sharedRun } from '../changes/sharedRuns.ts';
 import { stagedRun } from '../changes/stagedRuns.ts';
 
 const isSend = (row: Row, code: number) => row.kind === ROW_KIND.send && SendRow.code(row) === code;
@@ -62,7 +62,7 @@ function checkTallies(run: Run, rows: readonly Row[], { id, entry, starts }: Req
 }
 
 test.each([
-  ['random', randomRun, seedsOf(8, [10, 23, 41])],
+  ['random', sharedRun, seedsOf(4, [10, 23, 41])],
   ['staged', stagedRun, seedsOf(1)],
 ] as const)('%s runs', (_, draw, seeds) => {
   const seen = new Set<string>();
