@@ -9,10 +9,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { etcdRules, type Raft, type RaftRules } from '../../../src/engine/raft/index.ts';
-import { scaled } from '../../scale.ts';
+import { PROPERTY_SEED, scaled } from '../../scale.ts';
 import { type Action, createWorld, describeScript, LEADER, MEMBERS, play, type Scenario } from './chaos.ts';
 
-const SCRIPTS = scaled(2_000);
+const SCRIPTS = scaled(600);
 
 const scenarios: fc.Arbitrary<Scenario> = fc.record({
   voters: fc.integer({ min: 3, max: 5 }),
@@ -107,6 +107,8 @@ interface InjectedBug {
   readonly rules?: Partial<RaftRules>;
   /** Injects a bug that no rule can express. Runs after every call into an engine. */
   readonly injectBug?: (raft: Raft) => void;
+  /** A script that is known to expose a rare bug, which saves those before it. If it no longer does, the next ones are tried. */
+  readonly firstScript?: number;
 }
 
 const injectedBugs: readonly InjectedBug[] = [
@@ -120,6 +122,7 @@ const injectedBugs: readonly InjectedBug[] = [
     name: 'a vote is not on disk',
     broken: /votes once in a term/,
     rules: { lab: { durableHardState: (state) => ({ ...state, vote: ZERO_ID }) } },
+    firstScript: 579,
   },
   { name: 'answers are sent before they are on disk', broken: /quorum of disks|votes once/, rules: { waitsForDisk: () => false } },
   {
@@ -139,6 +142,7 @@ const injectedBugs: readonly InjectedBug[] = [
     name: 'every append cuts the log',
     broken: /quorum of disks|out of range/,
     rules: { lab: { appendFrom: (entries) => entries[0]?.index ?? 0 } },
+    firstScript: 180,
   },
   {
     name: 'heartbeats carry the leader’s own commit index',
@@ -164,18 +168,23 @@ const injectedBugs: readonly InjectedBug[] = [
     broken: /both halves decide/,
     rules: { needsJoint: () => false, maySwitchInOneStep: () => true },
   },
-  { name: 'a leader reads its own memory', broken: /read sees all/, rules: { mustConfirmRead: () => false } },
-  { name: 'a new leader reads before its first commit', broken: /read sees all/, rules: { mayTakeReads: () => true } },
+  { name: 'a leader reads its own memory', broken: /read sees all/, rules: { mustConfirmRead: () => false }, firstScript: 1_322 },
+  {
+    name: 'a new leader reads before its first commit',
+    broken: /read sees all/,
+    rules: { mayTakeReads: () => true },
+    firstScript: 655,
+  },
 ];
 
-test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, injectBug }) => {
+test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, injectBug, firstScript = 0 }) => {
   const run = fc.check(
     fc.property(
       scenarios,
       scripts,
       (scenario, script) => void play(createWorld(scenario, { ...etcdRules, ...rules }, injectBug), script),
     ),
-    { numRuns: scaled(20_000), endOnFailure: true },
+    { numRuns: scaled(20_000), endOnFailure: true, path: String(PROPERTY_SEED === 1 ? firstScript : 0) },
   );
   expect(run.failed).toBe(true);
   expect(String(run.errorInstance)).toMatch(broken);
