@@ -9,7 +9,7 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { wrongFacts } from './facts.ts';
 import { statementOf } from './headlineText.ts';
 import { askAt, observeActions, putAt, type TimedActions } from './observedRun.ts';
-import { pageSentences } from './pageSentences.tsx';
+import { type Place, pageSentences } from './pageSentences.tsx';
 
 /** Partitions n2 and n3 from the others. */
 const WALL = {
@@ -28,18 +28,24 @@ const TWO_LEADERS = ['n1', 'n4', 'n5'].map(
     `statement: ${ENGLISH.headline.leaderStatus({ type: 'twoLeaders', leaders: 2, current, canCommit: true, claims: [] })}`,
 );
 
-/** All sentences shown, in order, without consecutive repeats. */
-function play(seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
-  return playSlowly(3, seed, until, ...timedActions);
+interface Scene {
+  readonly seed: number;
+  readonly until: number;
+  /** The virtual ms between two samples. */
+  readonly stride?: number;
+  /** The regions whose sentences are read. Omitted: all. */
+  readonly places?: readonly Place[];
 }
 
-/** @param stride virtual ms between two samples */
-function playSlowly(stride: number, seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
+const HEADLINE_AND_CARD: readonly Place[] = ['statement', 'needed'];
+
+/** The sentences shown, in order, without consecutive repeats. */
+function play({ places, ...scene }: Scene, ...timedActions: readonly TimedActions[]): readonly string[] {
   const sentences: string[] = [];
   const failures = new Set<string>();
   let before: readonly string[] = [];
-  observeActions({ seed, until, timedActions, stride }, (moment) => {
-    const now = pageSentences(moment.frame).map(([place, sentence]) => `${place}: ${sentence}`);
+  observeActions({ ...scene, timedActions }, (moment) => {
+    const now = pageSentences(moment.frame, places).map(([place, sentence]) => `${place}: ${sentence}`);
     sentences.push(...now.filter((sentence) => !before.includes(sentence)));
     before = now;
     for (const fact of wrongFacts(moment)) failures.add(`${moment.frame.time} µs: ${fact}`);
@@ -50,8 +56,7 @@ function playSlowly(stride: number, seed: number, until: number, ...timedActions
 
 it('the loser of a PreVote may win the term, and the text follows the front runner', () => {
   const sentences = play(
-    11,
-    5_400,
+    { seed: 11, until: 5_400, places: HEADLINE_AND_CARD },
     [4_110, { type: 'crash', member: 1 }],
     [4_200, { type: 'electionTimeout', members: [2] }],
     [5_240, { type: 'electionTimeout', members: [2] }],
@@ -63,7 +68,7 @@ it('the loser of a PreVote may win the term, and the text follows the front runn
 });
 
 it('the loser of a PreVote is not mentioned while another candidate collects the winning votes', () => {
-  const sentences = play(7, 5_330, [4_300, { type: 'crash', member: 3 }]);
+  const sentences = play({ seed: 7, until: 5_330, places: HEADLINE_AND_CARD }, [4_300, { type: 'crash', member: 3 }]);
   const wins = sentences.indexOf('needed: PreVote: n5 needs 3 pre-votes');
   expect(
     sentences.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
@@ -72,7 +77,11 @@ it('the loser of a PreVote is not mentioned while another candidate collects the
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
-  const sentences = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
+  const sentences = play({ seed: 11, until: 5_500, places: HEADLINE_AND_CARD }, [
+    4_300,
+    { type: 'crash', member: 1 },
+    { type: 'electionTimeout', members: [2, 3, 4, 5] },
+  ]);
   expect(sentences).toContain('statement: The votes are split: no one wins term 3.');
   expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
   expect(sentences).toContain('statement: n2 times out first.');
@@ -81,7 +90,7 @@ it('a split vote: no winner, the reason, and what comes next', () => {
 });
 
 it('a write in the minority has the same fate in every region, even after its deadline', () => {
-  const sentences = play(7, 9_700, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
+  const sentences = play({ seed: 7, until: 9_700 }, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
   const committed = sentences.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
   const after = sentences.slice(committed);
   expect(after).toContain('hint: put color blue: The write is lost and will never commit.');
@@ -89,7 +98,7 @@ it('a write in the minority has the same fate in every region, even after its de
 });
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
-  const sentences = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
+  const sentences = play({ seed: 7, until: 9_000 }, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
   const elected = sentences.findIndex((sentence) => TWO_LEADERS.includes(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences).toContain('statement: n1 forwarded the request to n3, but it is lost and is not resent.');
@@ -97,7 +106,7 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
-  const sentences = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
+  const sentences = play({ seed: 7, until: 10_000, places: ['statement'] }, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
   const elected = sentences.findIndex((sentence) => TWO_LEADERS.includes(sentence));
   expect(elected).toBeGreaterThan(0);
   expect(sentences.slice(elected).filter((sentence) => /^statement: .*pre-votes/.test(sentence))).toEqual([]);
@@ -106,7 +115,7 @@ it('a write in the majority is described while the minority campaigns in vain', 
 });
 
 it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
-  const sentences = playSlowly(1, 7, 4_200);
+  const sentences = play({ seed: 7, until: 4_200, stride: 1 });
   const sent = sentences.indexOf('needed: n4 persisted it, and the ack is in flight.');
   expect(sentences.slice(sent - 2, sent + 1)).toContain('needed: 1 more member must persist it.');
   expect(sentences).toContain('needed: It needs 2 more acks.');
@@ -130,7 +139,11 @@ it('a retried call has waited since its first attempt', () => {
 
 it('a member that was added and never ran has not started; one that was stopped is stopped', () => {
   const added = { type: 'memberAdd', peerUrls: ['http://n6:2380'], isLearner: false } as const;
-  const sentences = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
+  const sentences = play(
+    { seed: 7, until: 10_300, places: ['statement', 'stage'] },
+    [9_000, askAt(1, 4, added)],
+    [9_900, { type: 'crash', member: 5 }],
+  );
   const waits = sentences.indexOf('statement: n6 was added, which made the majority 4 of 6.');
   expect(waits).toBeGreaterThan(0);
   expect(sentences.indexOf(`statement: ${statementOf({ type: 'stopped', members: ['n5'] })}`)).toBeGreaterThan(waits);
