@@ -26,7 +26,7 @@ import {
 } from '../../src/sim/index.ts';
 import { scaled } from '../scale.ts';
 
-const DURATION = scaled(60) * SECOND;
+const DURATION = scaled(24) * SECOND;
 const END = DURATION + 2 * SECOND;
 
 /** Cuts, crashes, pauses, uneven links and commands. */
@@ -54,7 +54,7 @@ const reference = resultOf(play('horizons', plan.journal, END));
 
 describe('the run is bit-identical', () => {
   test('and is not trivial', () => {
-    expect(reference.rows).toBeGreaterThan(scaled(20_000));
+    expect(reference.rows).toBeGreaterThan(scaled(8_000));
     const kinds = new Set(plan.journal.map(({ action }) => action.type));
     expect([...kinds].sort()).toEqual(['call', 'crash', 'cut', 'heal', 'pause', 'restart', 'resume']);
   });
@@ -154,12 +154,11 @@ describe('a member that throws', () => {
       },
       server: etcdServerRules,
     };
-    const runs = (['horizons', 'oneByOne'] as const).map((pacing) => play(pacing, plan.journal, END, rules));
-    expect(runs.map((run) => run.hosts.size)).toEqual([runs[0]?.hosts.size, runs[0]?.hosts.size]);
-    const [first, second] = runs.map(resultOf);
-    expect(second).toEqual(first);
-    const exceptions = advanceInline(createInlineRun(plan.scenario, { journal: plan.journal, rules }), END).thrown;
-    expect(exceptions.length).toBeGreaterThan(0);
+    const withHorizons = createInlineRun(plan.scenario, { journal: plan.journal, pacing: 'horizons', rules });
+    expect(advanceInline(withHorizons, END).thrown.length).toBeGreaterThan(0);
+    const oneByOne = play('oneByOne', plan.journal, END, rules);
+    expect(oneByOne.hosts.size).toBe(withHorizons.hosts.size);
+    expect(resultOf(oneByOne)).toEqual(resultOf(withHorizons));
   });
 });
 

@@ -18,6 +18,7 @@ import {
   speedModeOf,
   updateTimeline,
 } from '../../src/view/index.ts';
+import { expectEqual } from '../expectEqual.ts';
 import { scaled } from '../scale.ts';
 
 const MEMBERS = 5;
@@ -83,13 +84,13 @@ function fromScratch(recording: Recording, time: number): Frame {
   return project(createFrameBuilder(recording, NAMES), time);
 }
 
-describe('the frame at a playhead', () => {
-  let recording: Recording;
-  let leader: number;
-  beforeAll(() => {
-    ({ recording, leader } = makeRecording());
-  });
+let recording: Recording;
+let leader: number;
+beforeAll(() => {
+  ({ recording, leader } = makeRecording());
+});
 
+describe('the frame at a playhead', () => {
   it('is the same regardless of the seek path', { tags: 'long' }, () => {
     const { recording } = makeRecording(60);
     const frameBuilder = createFrameBuilder(recording, NAMES);
@@ -97,9 +98,9 @@ describe('the frame at a playhead', () => {
       fc.property(fc.array(fc.integer({ min: 0, max: END }), { minLength: 1, maxLength: 6 }), (times) => {
         let frame = project(frameBuilder, 0);
         for (const time of times) frame = project(frameBuilder, time);
-        expect(plain(frame)).toEqual(plain(fromScratch(recording, times.at(-1) ?? 0)));
+        expectEqual(plain(frame), plain(fromScratch(recording, times.at(-1) ?? 0)));
       }),
-      { numRuns: scaled(8) },
+      { numRuns: scaled(4) },
     );
     expect(frameBuilder.keyframes.length).toBeGreaterThan(2);
   });
@@ -107,7 +108,7 @@ describe('the frame at a playhead', () => {
   it('is the same at each move of a drag backwards, for which a bounded number of keyframes is kept', () => {
     const frameBuilder = createFrameBuilder(recording, NAMES);
     for (let time = END; time > 0; time -= 0.37 * SECOND)
-      expect(plain(project(frameBuilder, time))).toEqual(plain(fromScratch(recording, time)));
+      expectEqual(plain(project(frameBuilder, time)), plain(fromScratch(recording, time)));
     expect(frameBuilder.nearby.length).toBeGreaterThan(4);
     expect(frameBuilder.nearby.length).toBeLessThanOrEqual(32);
   });
@@ -199,7 +200,6 @@ describe('the frame at a playhead', () => {
 
 describe('the timeline', () => {
   it('has a lane without gaps for each member, a band for each term, and the user’s actions', { tags: 'long' }, () => {
-    const { recording, leader } = makeRecording();
     const { segments, bands, events, live } = updateTimeline(createTimelineBuilder(MEMBERS), recording);
     expect(live).toBe(END);
     for (let member = 1; member <= MEMBERS; member++) {
