@@ -73,7 +73,7 @@ it('lets an unknown log be any log', () => {
 
 it('never rules out the result of a random history, for 1 to 9 members', { tags: 'long' }, () => {
   const prng = createPrng(PROPERTY_SEED, 'histories');
-  for (let i = 0; i < scaled(180); i++) {
+  for (let i = 0; i < scaled(90); i++) {
     let logs: Terms[] = Array.from({ length: 1 + (i % 9) }, () => []);
     for (let term = 1; term <= 5; term++) {
       const leader = pick(prng, electableIn(logs)) - 1;

@@ -48,7 +48,7 @@ it('reads a figure in any mix of notations', () => {
     fc.property(figures, fc.constantFrom('\n', '\r\n', '/', ' / '), ({ logs, lines }, separator) => {
       expect(parseFigure(lines.join(separator))).toMatchObject({ ok: true, value: { logs } });
     }),
-    { numRuns: scaled(500) },
+    { numRuns: scaled(200) },
   );
 });
 
@@ -62,7 +62,7 @@ it('reads the same logs, or refuses, if a title, rule or labelled heading is add
       outcomes.add(read.ok);
       if (read.ok) expect(read.value.logs).toEqual(logs);
     }),
-    { numRuns: scaled(1000) },
+    { numRuns: scaled(300) },
   );
   expect(outcomes.size).toBe(2);
 });

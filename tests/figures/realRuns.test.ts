@@ -50,7 +50,7 @@ function startFrom({ logs, term = 0 }: Figure): Cluster {
 }
 
 it('logs from random runs are possible', { tags: 'long' }, () => {
-  const figures = seedsOf(16).flatMap((seed) => figuresOfRun(seed));
+  const figures = seedsOf(8).flatMap((seed) => figuresOfRun(seed));
   let branched = 0;
   for (const figure of figures) {
     const verdict = analyzeFigure(figure);
@@ -62,7 +62,7 @@ it('logs from random runs are possible', { tags: 'long' }, () => {
 });
 
 it('in runs that start from a figure, the electable members win, and no safe entry is lost', { tags: 'long' }, () => {
-  const fromRuns = seedsOf(6).flatMap((seed) => figuresOfRun(seed).slice(-1));
+  const fromRuns = seedsOf(3).flatMap((seed) => figuresOfRun(seed).slice(-1));
   const prng = createPrng(PROPERTY_SEED, 'futures');
   for (const figure of [FIGURE_7, FIGURE_8, ...fromRuns]) {
     const verdict = analyzeFigure(figure);

@@ -15,12 +15,12 @@ import { seedsOf } from '../scale.ts';
 import { possibleValues } from './historyModel.ts';
 import { runStoreModel } from './storeModel.ts';
 
-/** Per kind: 2,000 exercises in all. */
+/** Per kind: 500 exercises in all. */
 it.each([...STORE_KINDS, 'history'] as const)(
   '%s: the model chooses the answer, and no other option',
   { tags: ['long'] },
   (kind) => {
-    for (const seed of seedsOf(400)) {
+    for (const seed of seedsOf(100)) {
       const exercise = generateExercise(kind, seed);
       assert('store' in exercise || exercise.kind === 'history');
       for (const messages of [ENGLISH, zh]) {

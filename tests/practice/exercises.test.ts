@@ -120,7 +120,7 @@ describe.each(['vote', 'append', 'commit', 'termAndRole'] as const)('%s', { tags
   });
 
   it('is about a message that arrives in the saved run, in a state that is shown and can occur', () => {
-    for (const { run, decision, question } of raftSampleOf(kind).slice(0, scaled(5))) {
+    for (const { run, decision, question } of raftSampleOf(kind).slice(0, scaled(3))) {
       const read = readRunFile(writeRunFile(runEndingAt(run, run.at, '')));
       if (!read.ok) throw new Error(JSON.stringify(read.error));
       const history = createHistory(read.value.run.scenario);

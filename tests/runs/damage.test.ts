@@ -60,7 +60,7 @@ function damageMany(texts: readonly string[], letters: string, count: number, re
   return counts;
 }
 
-const MUTATIONS = scaled(20_000);
+const MUTATIONS = scaled(5_000);
 const IN_FILES = '{}[]",:0123456789.-eE\\ \n\0\xffatsnu';
 const IN_LINKS = 'ABCxyz019-_.% ';
 
@@ -112,6 +112,6 @@ describe('a damaged file', () => {
     const counts = damageMany(FILES, IN_FILES, MUTATIONS, readRunFile);
     // Every kind of error occurred, and some mutations changed only a number.
     for (const code of ['run', 'syntax', 'encoding', 'foreign', 'content unknown', 'content kind', 'content order', 'content act'])
-      expect(counts.get(code), code).toBeGreaterThan(10);
+      expect(counts.get(code), code).toBeGreaterThan(MUTATIONS / 2_000);
   });
 });

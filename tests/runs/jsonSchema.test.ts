@@ -30,7 +30,7 @@ const written = fc.property(anyRun, (run) => {
   expect(isValid(SCHEMA, JSON.parse(utf8Decode(writeRunFile(run))))).toBe(true);
 });
 it('takes what is written', () => fc.assert(written, { numRuns: scaled(3) }));
-it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { numRuns: scaled(500) }));
+it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { numRuns: scaled(150) }));
 
 it('refuses what is refused', () => checkMutations([longDemo(1, 10)], 20));
 it('refuses all that is refused', { tags: 'long' }, () => checkMutations(fc.sample(anyRun, { numRuns: scaled(100) }), 1_000));

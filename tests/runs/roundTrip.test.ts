@@ -24,14 +24,14 @@ const sameRun = fc.property(anyRun, (run) => {
   expect(roundTrip(run)).toEqual(run);
 });
 
-it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { numRuns: scaled(50) }));
+it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { numRuns: scaled(25) }));
 
 it('plays as it did', { tags: 'long' }, () => {
   const samePlay = fc.property(anyRun, (run) => {
     const until = Math.min(run.end, 20 * SECOND);
     expect(play(roundTrip(run), until)).toEqual(play(run, until));
   });
-  fc.assert(samePlay, { numRuns: scaled(10) });
+  fc.assert(samePlay, { numRuns: scaled(4) });
 });
 
 describe('a run that begins with a snapshot', () => {

@@ -14,7 +14,8 @@ const WORK = { clients: 4, rate: 10 };
 
 test('random mixes of faults break no invariant', () => {
   const kinds = new Set<string>();
-  for (const seed of seedsOf(10)) {
+  // Together these seeds draw every kind of fault.
+  for (const seed of seedsOf(2, [4, 7])) {
     const plan = planRun({ ...drawMix(seed), ...WORK, seed, duration: 15 * SECOND });
     const { violations, counts } = runExperiment(plan);
     expect(violations.map(describeViolation), `npm run sim -- --faults chaos --seed ${seed} --duration 15s`).toEqual([]);

@@ -23,7 +23,8 @@ import {
 import { seedsOf } from '../scale.ts';
 import { act, ask, createLedCluster, endOf, followersOf, get, leaderOf, pass, put } from './support.ts';
 
-const SEEDS = seedsOf(40);
+/** The named seeds pass through a joint configuration. */
+const SEEDS = seedsOf(8, [15, 19, 22]);
 
 function runOf(seed: number) {
   return { seed, members: initialSizeOf(seed), duration: 30 * SECOND };

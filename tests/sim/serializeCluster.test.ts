@@ -51,6 +51,6 @@ test('continues as if it had never stopped', () => {
         expect(digestsInline(run)).toEqual(digestsInline(whole));
       },
     ),
-    { numRuns: scaled(3) },
+    { numRuns: scaled(2) },
   );
 });

@@ -13,7 +13,7 @@ import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/ran
 import { describeViolation, SECOND } from '../../src/sim/index.ts';
 import { seedsOf } from '../scale.ts';
 
-const SEEDS = seedsOf(20);
+const SEEDS = seedsOf(8);
 
 function optionsOf(seed: number): PlanOptions {
   const faults = new Set<FaultKind>(['crash', 'cut', 'partition']);

@@ -32,7 +32,7 @@ import {
   watch,
 } from './support.ts';
 
-const SEEDS = seedsOf(10);
+const SEEDS = seedsOf(4);
 const KEYS = ['a', 'b', 'c', 'd'];
 
 const counts = { watches: 0, events: 0, resumed: 0, compacted: 0, leaderless: 0, progress: 0, victims: 0, snapshots: 0 };

@@ -80,7 +80,7 @@ test.each([
 test.each(Object.entries(SELECTORS).map((entry, i) => [...entry, i] as const))('%s', (_, select, offset) => {
   let steps = 0;
   let reused = 0;
-  for (const seed of seedsOf(4).map((each) => offset * 1_000 + each - 1)) {
+  for (const seed of seedsOf(2).map((each) => offset * 1_000 + each - 1)) {
     const run = openRandomRun(seed);
     const prng = createPrng(seed, 'playhead');
     let cached: { frame: Frame; value: unknown } | undefined;

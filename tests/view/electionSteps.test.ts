@@ -4,12 +4,14 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
-import { eventLogOf, SECOND } from '../../src/sim/index.ts';
+import { eventLogOf, ordinalsUpTo, SECOND } from '../../src/sim/index.ts';
 import { nextStep, type PlaybackStep } from '../../src/view/index.ts';
+import { IS_EXHAUSTIVE } from '../scale.ts';
 import { act, createCluster, leaderOf, pass } from '../sim/support.ts';
 import { historyOf } from './rules/rulesRun.ts';
 
-const SEEDS = 15;
+/** The sample is spread over the interval between two heartbeats. */
+const SEEDS = IS_EXHAUSTIVE ? ordinalsUpTo(15) : [1, 4, 7, 10, 13];
 
 function stepsAfterCrash(members: number, preVote: boolean, seed: number): PlaybackStep[] {
   const cluster = createCluster(members, { seed, scenario: { preVote } });
@@ -35,10 +37,10 @@ const isTimeout = ({ decisions }: PlaybackStep) => decisions.some(({ uses }) => 
 it.each([3, 5, 7].flatMap((members) => [true, false].map((preVote) => ({ members, preVote }))))(
   'at most ten steps reach the new leader of $members members, with PreVote $preVote',
   ({ members, preVote }) => {
-    const elections = Array.from({ length: SEEDS }, (_, i) => stepsAfterCrash(members, preVote, i + 1));
+    const elections = SEEDS.map((seed) => stepsAfterCrash(members, preVote, seed));
     // In an ordinary election only one timer expires.
     const ordinary = elections.filter((steps) => steps.filter(isTimeout).length === 1);
-    expect(ordinary.length).toBeGreaterThan(SEEDS / 3);
+    expect(ordinary.length).toBeGreaterThan(SEEDS.length / 3);
     for (const steps of ordinary) {
       expect(steps.some(isWon)).toBe(true);
       expect(steps.length).toBeLessThanOrEqual(10);

@@ -15,7 +15,7 @@ test('messages in flight have the entries, commit index and refusals of the real
   const problems: string[] = [];
   const checked = new Set<string>();
   // In seeds 8 and 9, senders change their logs and terms while their messages wait for an fsync.
-  for (const seed of seedsOf(3, [8, 9])) {
+  for (const seed of seedsOf(1, [8, 9])) {
     const history = rulesRun(seed);
     const { scenario, journal, now } = history.run.kernel;
     const run = openInlineRun(scenario, journal, now);

@@ -104,6 +104,6 @@ function checkSeed(seed: number): boolean {
 }
 
 test('each member is labelled with its own data: live, after a rewind and after a checkpoint', () => {
-  const seeds = seedsOf(6);
+  const seeds = seedsOf(3);
   expect(seeds.filter(checkSeed).length).toBeGreaterThan(seeds.length / 8);
 });

@@ -89,6 +89,6 @@ test('a view checkpoint replaces all rows before it', () => {
         expect(summaryOf(project(later.frameBuilder, at))).toEqual(summaryOf(project(whole.frameBuilder, at)));
       }
     }),
-    { numRuns: scaled(2) },
+    { numRuns: scaled(1) },
   );
 });

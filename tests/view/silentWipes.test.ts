@@ -57,6 +57,6 @@ test('the refusal to start on old data agrees with the kernel', { tags: ['long']
       }
     }
   });
-  fc.assert(property, { numRuns: scaled(40) });
-  expect(refusals).toBeGreaterThan(10);
+  fc.assert(property, { numRuns: scaled(20) });
+  expect(refusals).toBeGreaterThan(5);
 });

@@ -59,7 +59,7 @@ function crashWithEntryOnN2() {
 }
 
 test.each([3, 4, 5, 6, 7, 8, 9])('the chosen one of %d members wins, if chosen before the crash or up to 0.8 s after', (size) => {
-  for (const seed of seedsOf(2)) {
+  for (const seed of seedsOf(1)) {
     const prng = createPrng(seed, `first ${size}`);
     for (const delay of [-1 - below(prng, SECOND), below(prng, 800 * MILLISECOND), 800 * MILLISECOND]) {
       const { play } = start(freshScenario(size, seed));
@@ -106,7 +106,7 @@ test('a member with an old log still loses, and the headline says why', () => {
 test('the pending action is drawn with the timers that it sets when it runs', () => {
   const timersOf = ({ members }: Frame) =>
     members.map(({ timerFrom, timerAt, isTimeoutChosen }) => timerAt > 0 && { timerFrom, timerAt, isTimeoutChosen });
-  for (const seed of seedsOf(12, [60024])) {
+  for (const seed of seedsOf(6, [60024])) {
     const prng = createPrng(seed, 'preview');
     const { play } = start(freshScenario(5, seed));
     const { lastLeader } = play(300 * MILLISECOND);

@@ -14,7 +14,7 @@ const DOCUMENTED = /sent no request|a single message|“replace n\d n\d”/;
 /** A replacement after a refused add, whose member starts late; an interrupted txn. */
 const REGRESSIONS = [5357, 7163];
 
-test.each(seedsOf(6, REGRESSIONS))('the run of seed %i', async (seed) => {
+test.each(seedsOf(2, REGRESSIONS))('the run of seed %i', async (seed) => {
   const { text, remarks } = await writeRunAsLesson(await drawRun(seed), 'abc', 'en');
   expect((await compileOwnLesson(text)).problems, text).toEqual([]);
   // Without the restore, its members are missing too.

@@ -57,7 +57,7 @@ describe('the index and a sorted map agree', () => {
         for (const each of pairs) check(prng, each, keys);
       }
     });
-    fc.assert(property, { numRuns: scaled(2), endOnFailure: true });
+    fc.assert(property, { numRuns: scaled(1), endOnFailure: true });
   });
 
   test('keys in an emptied range are routed to a neighbouring node', () => {

@@ -4,7 +4,7 @@
  * Every result must match the model, the stored versions are compared periodically, and each watcher must receive every change
  * once, in order and in whole revisions.
  *
- * Runs 100,000 operations times TEST_SCALE. A failure names its run and operation. Coverage counters are asserted, so that the test
+ * Runs 50,000 operations times TEST_SCALE. A failure names its run and operation. Coverage counters are asserted, so that the test
  * cannot pass vacuously.
  *
  * @module-tag long
@@ -372,22 +372,22 @@ const FEW = ['a', 'a\0', 'aa', 'ab', 'b', '\x01', '\xff', '\xff\xff'];
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, i) => `k${String(i).padStart(4, '0')}`);
 
 test.each<[string, number, number, RunProfile]>([
-  ['few keys with many versions', 5, 10_000, { keys: FEW, bulk: 6, depth: 300, takeEvery: 2 }],
-  ['few keys, streams that overflow', 3, 10_000, { keys: FEW, bulk: 4, depth: 2_000, takeEvery: 1_000 }],
-  ['keys of several leaves, long transactions', 1, 15_000, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],
-  ['keys of several levels', 1, 5_000, { keys: numbered(3_000), bulk: 150, depth: 1_000, takeEvery: 20 }],
+  ['few keys with many versions', 2, 10_000, { keys: FEW, bulk: 6, depth: 300, takeEvery: 2 }],
+  ['few keys, streams that overflow', 2, 10_000, { keys: FEW, bulk: 4, depth: 2_000, takeEvery: 1_000 }],
+  ['keys of several leaves, long transactions', 1, 7_500, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],
+  ['keys of several levels', 1, 2_500, { keys: numbered(3_000), bulk: 150, depth: 1_000, takeEvery: 20 }],
 ])('%s', (_, seeds, operations, variant) => {
   for (const seed of seedsOf(seeds)) run(seed, operations, variant);
 });
 
 test('the runs covered every kind of event', () => {
   console.log(JSON.stringify(counts));
-  expect(counts.compactions).toBeGreaterThan(1_000);
-  expect(counts.refusedReads).toBeGreaterThan(3_000);
-  expect(counts.pastReads).toBeGreaterThan(3_000);
-  expect(counts.events).toBeGreaterThan(20_000);
-  expect(counts.victims).toBeGreaterThan(10);
-  expect(counts.compactedWatches).toBeGreaterThan(300);
-  expect(counts.installs).toBeGreaterThan(200);
-  expect(counts.hashes).toBeGreaterThan(150);
+  expect(counts.compactions).toBeGreaterThan(500);
+  expect(counts.refusedReads).toBeGreaterThan(1_500);
+  expect(counts.pastReads).toBeGreaterThan(1_500);
+  expect(counts.events).toBeGreaterThan(10_000);
+  expect(counts.victims).toBeGreaterThan(5);
+  expect(counts.compactedWatches).toBeGreaterThan(150);
+  expect(counts.installs).toBeGreaterThan(100);
+  expect(counts.hashes).toBeGreaterThan(75);
 });

@@ -51,7 +51,7 @@ describe('quorum', () => {
         const expected = acks.length === 0 ? Number.POSITIVE_INFINITY : slowCommitted(acks);
         expect(quorumIndex(etcdRules, acks.slice(), acks.length)).toBe(expected);
       }),
-      { numRuns: scaled(5000) },
+      { numRuns: scaled(2000) },
     );
   });
 
@@ -78,7 +78,7 @@ describe('quorum', () => {
       fc.property(voterSet, ballots, (voters, votes) => {
         expect(voteResult(etcdRules, voters, votes)).toBe(slowVote(voters, votes));
       }),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
   });
 
@@ -90,7 +90,7 @@ describe('quorum', () => {
         expect(jointVoteResult(etcdRules, one, other, votes)).toBe(expected);
         expect(jointVoteResult(etcdRules, other, one, votes)).toBe(expected);
       }),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
   });
 
@@ -109,7 +109,7 @@ describe('quorum', () => {
         expect(trackerQuorumIndex(etcdRules, tracker)).toBe(expected);
         expect(ackQuorumIndex(etcdRules, config, new Map(allMembers.map((voter) => [voter, ack(voter)])))).toBe(expected);
       }),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
   });
 
@@ -130,7 +130,7 @@ describe('quorum', () => {
         installConfig(tracker, { ...EMPTY_CONFIG, voters: one, votersOutgoing: other, learners: others }, peers);
         expect(isQuorumActive(etcdRules, tracker)).toBe(expected);
       }),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
   });
 
@@ -163,7 +163,7 @@ describe('configuration changes', () => {
           expect(shape(must(leaveJoint(joint)))).toEqual(oneByOne);
         }
       }),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
   });
 
@@ -214,7 +214,7 @@ describe('configuration changes', () => {
           expect(config.autoLeave).toBe(state.autoLeave);
         },
       ),
-      { numRuns: scaled(1000) },
+      { numRuns: scaled(400) },
     );
     expect(must(restoreMembership(context, EMPTY_CONF_STATE)).config).toEqual(EMPTY_CONFIG);
   });

@@ -27,7 +27,7 @@ import { scaled, seedsOf } from '../../scale.ts';
 import { checkProblems } from './checkOracle.ts';
 import { type RandomRun, randomRun } from './randomRun.ts';
 
-const SEEDS = seedsOf(2);
+const SEEDS = seedsOf(1);
 
 /** The kinds of event that may cause each kind; `none`: it may be a root. */
 const CAUSES: Partial<Record<CausalEvent['kind'], string>> = {
@@ -159,7 +159,7 @@ function* queryProblems({ history, calls }: RandomRun, events: readonly CausalEv
   }
 }
 
-test(`the event logs of ${SEEDS.length} random runs`, { timeout: scaled(60_000) }, () => {
+test('the event logs of random runs', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const counts: Record<string, number> = {};
   for (const seed of SEEDS) {

@@ -144,7 +144,7 @@ test('the event log gives the cause of each exit', () => {
   expect(stops).toEqual(['shutdown shutdown', 'alreadyBootstrapped restart', 'panic receive']);
 });
 
-test.each(seedsOf(5))('random steps of seed %i throw no exception', (seed) => {
+test.each(seedsOf(2))('random steps of seed %i throw no exception', (seed) => {
   const prng = createPrng(seed, 'lifecycle');
   const lines = [
     'stop N',

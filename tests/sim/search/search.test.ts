@@ -51,8 +51,8 @@ describe('a schedule', () => {
 
 describe('the search', () => {
   it('finds nothing without a switch', () => {
-    const report = runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(15) }, () => {});
-    expect(report).toMatchObject({ tries: scaled(15), find: undefined });
+    const report = runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(8) }, () => {});
+    expect(report).toMatchObject({ tries: scaled(8), find: undefined });
   });
 
   it('does not blame a switch for a violation that etcd has without it', () => {

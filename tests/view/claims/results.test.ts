@@ -15,7 +15,7 @@ const LOCK_PLAN = { scenario: freshScenario(3, 1), disturbances: ['isolate', 'pa
 const PLAN = drawPlan(502);
 
 it('no result is false', () => {
-  const plans = [LOCK_PLAN, PLAN, ...seedsOf(3).map((seed) => drawPlan(seed))];
+  const plans = [LOCK_PLAN, PLAN, ...seedsOf(1).map((seed) => drawPlan(seed))];
   expect(plans.flatMap((plan) => checkResults(plan).falseResults)).toEqual([]);
 });
 

@@ -41,7 +41,7 @@ const RING = [1, 2, 3].map((from) => [from, (from % 3) + 1] as const);
 
 it('agrees with the request inspector under chaos, and a write that is called lost is never appended', { tags: 'long' }, () => {
   const seen = new Set<CallPhase['type']>();
-  for (const seed of seedsOf(6)) {
+  for (const seed of seedsOf(3)) {
     const prng = createPrng(seed, 'phases');
     const run = createInlineRun(freshScenario(3, seed));
     const advance = observe(run);

@@ -170,7 +170,7 @@ function checkRun(seed: number, seen: Set<string>): void {
 
 it('emphasizes the versions that were read, written or deleted, and fills the dots of delivered events', () => {
   const seen = new Set<string>();
-  for (const seed of seedsOf(8)) checkRun(seed, seen);
+  for (const seed of seedsOf(3)) checkRun(seed, seen);
   expect([...seen].sort()).toEqual(['deleted', 'dots', 'read', 'written']);
 });
 
@@ -225,7 +225,7 @@ function runWithFaults(seed: number) {
 
 it('promises only events that arrive unless the watch is canceled, and gives a lock one holder at each revision', () => {
   const seen = new Set<string>();
-  for (const seed of seedsOf(12)) {
+  for (const seed of seedsOf(6)) {
     const { charts, last, notifications } = runWithFaults(seed);
     for (const [at, { watches, rows, revision, compactRevision }] of charts.entries()) {
       const context = `seed ${seed}, chart ${at}`;

@@ -2,7 +2,7 @@
  * In seeded random situations, the headline's question concerns its large line, and the answer agrees with it and adds to it. For
  * 180 runs:
  *
- *     TEST_SCALE=20 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
+ *     TEST_SCALE=90 npm run test:unit -- tests/view/why/headlineAgreement.test.ts
  *
  * @module-tag long
  */
@@ -122,8 +122,8 @@ function problemsOf(explanation: Explanation, answer: WhyAnswer | undefined): st
 it('answers each question about a headline, in agreement with it and with more than it says', { timeout: scaled(60_000) }, () => {
   const problems: string[] = [];
   const asked = new Set<string>();
-  // In seed 22 a member returns. Seed 23 has a split vote that names no timer.
-  for (const seed of seedsOf(9, [22, 23]))
+  // Seed 7 asks about a quorum. In seed 22 a member returns. Seed 23 has a split vote that names no timer.
+  for (const seed of seedsOf(2, [7, 22, 23]))
     for (const { run, frame } of momentsOf(drawPlan(seed), 12)) {
       const explanation = explain(frame, { exampleCalls: 0 });
       const { now, journal } = run.kernel;

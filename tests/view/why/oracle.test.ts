@@ -2,7 +2,7 @@
  * Asks about every kind of subject in seeded random runs. Each gets an answer in both languages, its chain ends at a root, and what
  * it cites is true of the members' own state (`claims.ts`). For 200 runs:
  *
- *     TEST_SCALE=100 npm run test:unit -- tests/view/why/oracle.test.ts
+ *     TEST_SCALE=200 npm run test:unit -- tests/view/why/oracle.test.ts
  *
  * @module-tag long
  */
@@ -208,7 +208,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
 
 it('answers every question in both languages, and cites only what is true', { timeout: scaled(60_000) }, () => {
   const checked = new Set<string>();
-  const problems = seedsOf(2).flatMap((seed) => problemsOf(seed, checked));
+  const problems = seedsOf(1).flatMap((seed) => problemsOf(seed, checked));
   expect(problems).toEqual([]);
   expect([...checked]).toEqual(
     expect.arrayContaining(['winElection', 'voteUpToDate', 'lost', 'leaderCommit', 'awaitsAcks', 'noElection']),

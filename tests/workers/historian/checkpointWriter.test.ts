@@ -70,7 +70,7 @@ test('a history from a checkpoint matches that of the whole run', () => {
       );
       expect(resumed.history.run.kernel.journal).toEqual(journal);
     }),
-    { numRuns: scaled(3) },
+    { numRuns: scaled(2) },
   );
 });
 

@@ -87,7 +87,7 @@ function open(seed: number) {
 
 // The limits were measured on these 50 seeds, and other elections can take longer, so PROPERTY_SEED does not apply. The sample is
 // spread over the interval of the quorum check, and seed 28 has two split votes.
-const SEEDS = IS_EXHAUSTIVE ? Array.from({ length: 50 }, (_, i) => i + 1) : [1, 8, 15, 28, 37, 45];
+const SEEDS = IS_EXHAUSTIVE ? Array.from({ length: 50 }, (_, i) => i + 1) : [8, 28, 45];
 
 describe.each(SEEDS)('seed %i', (seed) => {
   it('Partition and Heal', async () => {

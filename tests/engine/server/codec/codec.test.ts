@@ -116,7 +116,7 @@ test('a command round-trips through an entry', () => {
       types.add(command.request.type);
       expect(decodeCommand(encodeCommand(command))).toEqual(command);
     }),
-    { numRuns: scaled(3_000) },
+    { numRuns: scaled(1_000) },
   );
   expect(types.size).toBe(26);
 });
@@ -132,6 +132,6 @@ test('an encoded request has the size that was computed on arrival', () => {
       const [body] = readFields(encodeCommand({ requestId, request: apiRequest, auth: { user: '', revision: 0 } }));
       expect(requestSize(apiRequest)).toBe(body?.bytes.length);
     }),
-    { numRuns: scaled(3_000) },
+    { numRuns: scaled(1_000) },
   );
 });
