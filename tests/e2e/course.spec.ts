@@ -1,6 +1,6 @@
 /**
- * Every stop of the built-in lessons draws what its text names, and the cluster holds still within a scene. The same walk
- * checks that each stop's subject is in view, and that the challenge starts with readable text.
+ * Every stop of the numbered lessons draws what its text names and has its subject in view, and the cluster holds still within a
+ * scene. One challenge of each layout starts with readable text. intro.spec.ts checks the stops of the introduction, and
  * tests/lessons/languages.test.ts checks that the Chinese texts name the same things.
  *
  * @covers src/ui/learn/lessons/player
@@ -9,16 +9,28 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { INTRO_ID } from '../../src/lessons/course.ts';
-import { stepsOf, subjectAt } from '../../src/ui/learn/lessons/player/steps.ts';
-import { mentionsByStop } from '../lessons/mentions.ts';
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
-import { boxOf } from './helpers.ts';
 import { builtInLesson, LESSONS, walkTo } from './lessonFixtures.ts';
-import { expectSubject, findFilledMarks } from './subjectChecks.ts';
+import { openFromCatalog } from './navigation.ts';
+import { createStopChecks } from './subjectChecks.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
 const PHONE = { width: 390, height: 664 };
+
+const PAGE_LOADS = 4;
+
+const NUMBERED = LESSONS.filter(({ id }) => id !== INTRO_ID).map(({ id }) => builtInLesson(id));
+
+/** For each view and cluster size, the lesson whose challenge has the longest text. */
+const MEASURED_CHALLENGES = new Set(
+  new Map(
+    NUMBERED.toSorted((a, b) => JSON.stringify(a.challenge?.text).length - JSON.stringify(b.challenge?.text).length).map(
+      ({ id, challenge }) => [`${challenge?.show} ${challenge?.run.scenario.members}`, id],
+    ),
+  ).values(),
+).add('L24'); // Its task names a value that the Store must show.
 
 test.use({ viewport: LAPTOP });
 
@@ -34,35 +46,26 @@ async function expectReadableChallenge(page: Page, id: string): Promise<void> {
     await expect.poll(defects, `the challenge at ${size.width} px`).toEqual([]);
     if (id === 'L24') await expect(page.locator('[data-region="store"]')).toContainText(/create(_revision)? 3/);
   }
+  await page.setViewportSize(LAPTOP);
 }
 
-for (const { id } of LESSONS)
-  test(`${id} draws what it names`, async ({ page }) => {
-    const lesson = builtInLesson(id);
-    const steps = stepsOf(lesson);
-    const mentions = mentionsByStop(lesson, 'en');
-    const boxes = lesson.scenes.map((): string[] => []);
-    await page.goto(`./?lesson=${id}`);
-    await page.locator('[data-lesson][data-step]').waitFor();
-    for (const [at, { type, scene }] of steps.entries()) {
-      // An ending with things to try hands the cluster to the user, so it is no stop.
-      if (type === 'end' && lesson.try !== undefined) break;
-      await page.evaluate(walkTo, { id, at });
-      // The page marks a word only once the picture has marked its target.
-      await expect(page.locator('mark[data-mention]'), `stop ${at + 1}`).toHaveText(mentions[at]?.map(({ words }) => words) ?? []);
-      expect(await page.evaluate(findFilledMarks), `stop ${at + 1}`).toEqual([]);
-      const subject = subjectAt(steps, at);
-      if (subject !== undefined) {
-        await expectSubject(page, `${id}-${at + 1}`, subject);
-        await expect(page.locator('[data-marked] h2'), `stop ${at + 1}`).toBeInViewport({ ratio: 0.9 });
-      }
-      const box = JSON.stringify(await boxOf(page.locator('[data-region="stage"]')));
-      if (box !== boxes[scene]?.at(-1)) boxes[scene]?.push(box);
-    }
-    // The introduction adds its regions one by one, so it only must not return to an earlier box.
-    expect(boxes.filter((each) => each.length > (id === INTRO_ID ? new Set(each).size : 2))).toEqual([]);
-    if (id !== INTRO_ID) await expectReadableChallenge(page, id);
+for (let load = 0; load < PAGE_LOADS; load++) {
+  const lessons = NUMBERED.filter((_, index) => index % PAGE_LOADS === load);
+  test(`${lessons.map(({ id }) => id).join(', ')} draw what they name`, async ({ page }) => {
+    for (const lesson of lessons)
+      await test.step(lesson.id, async () => {
+        const { expectStop, expectSteadyStage } = createStopChecks(page, lesson);
+        if (lesson === lessons[0]) await page.goto(`./?lesson=${lesson.id}`);
+        else await openFromCatalog(page, lesson.id);
+        await page.locator(`[data-lesson="${lesson.id}"][data-step]`).waitFor();
+        // An ending with things to try hands the cluster to the user, so it is no stop.
+        const stopCount = stepsOf(lesson).length - (lesson.try === undefined ? 0 : 1);
+        for (let at = 0; at < stopCount; at++) await expectStop(at);
+        expectSteadyStage();
+        if (MEASURED_CHALLENGES.has(lesson.id)) await expectReadableChallenge(page, lesson.id);
+      });
   });
+}
 
 test('a phone keeps a stop’s clock when the Store takes the cluster’s place', async ({ page }) => {
   const lesson = builtInLesson('L20');

@@ -1,34 +1,38 @@
 /**
- * The introduction by keyboard and with reduced motion. Its picture has no word before the caption that explains it.
+ * The introduction by keyboard and with reduced motion. Its picture has no word before the caption that explains it. Each stop also
+ * has the checks of course.spec.ts.
  *
  * @covers src/ui/learn/lessons
  */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { readLesson } from '../../src/lessons/load.ts';
 import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { openUnseeded, stageMember } from './helpers.ts';
+import { builtInLesson, skipPlaybackTo } from './lessonFixtures.ts';
 import { openShare } from './navigation.ts';
+import { createStopChecks } from './subjectChecks.ts';
 
-const STEPS = stepsOf(readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/intro.json', 'utf8'))));
+const INTRO = builtInLesson('intro');
+const STEPS = stepsOf(INTRO);
 const TERMS = /\b(leader|log|commit|candidate|vote|term|raft|rev|watch|no-op|quorum|index|version|appl(?=y|ied))/g;
 const termsIn = (text: string): readonly string[] => text.toLowerCase().match(TERMS) ?? [];
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 657 } });
 
 test('the introduction works by keyboard, and explains each term before it shows it', async ({ page }) => {
   const next = page.locator('[data-action="nextInLesson"]');
   const explained = new Set<string>();
   const shown = new Set<string>();
   const sections = new Set<string>();
+  const { expectStop, expectSteadyStage } = createStopChecks(page, INTRO);
   let reveals = 0;
   let crashes = 0;
   await openUnseeded(page, './?lesson=intro');
 
   for (const [at, step] of STEPS.slice(0, -1).entries()) {
-    await page.locator(`[data-lesson="intro"][data-step="${at}"][data-where="step"]`).waitFor();
-    await page.evaluate(() => window.etcdscope?.whenIdle());
+    await page.evaluate(skipPlaybackTo, at);
+    await expectStop(at);
     const sentences = await page.locator('[data-marked] :is(h2, [data-verdict="right"])').allInnerTexts();
     for (const term of termsIn(sentences.join(' '))) explained.add(term);
     sections.add(await page.locator('[data-lesson] b').innerText());
@@ -76,17 +80,9 @@ test('the introduction works by keyboard, and explains each term before it shows
       await stageMember(page, 1).press('Enter');
       await expect(stageMember(page, 1)).not.toHaveAttribute('data-health', 'up');
     } else await page.keyboard.press(crashes < 2 ? 'Enter' : 'PageDown');
-    // Skips the playback. This runs in the page, where the stop cannot be reached between the check and the click.
-    await next.evaluateAll(([button]) => {
-      if (
-        button instanceof HTMLElement &&
-        document.querySelector('[data-where="between"]') &&
-        window.etcdscope?.run().state().playing
-      )
-        button.click();
-    });
   }
 
+  expectSteadyStage();
   await expect(page.locator('[data-marked="end"]').getByRole('listitem')).toHaveCount(1);
   expect(crashes).toBe(2);
   expect([...sections]).toEqual([

@@ -7,8 +7,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded } from './helpers.ts';
+import { builtInLesson, continueLessonAt, skipPlaybackTo } from './lessonFixtures.ts';
 import { actionButton, leaveLessonButton, openFromCatalog, whenAutosaving } from './navigation.ts';
 
 test('a step’s action on the stage advances the lesson, whose cluster is the user’s at the end', async ({ page }) => {
@@ -17,6 +19,7 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   const plainNext = next.filter({ hasText: /^Next$/ });
   const ending = page.locator('[data-marked="end"]');
   const n1 = page.locator('[data-stage-member="1"]');
+  const skipTo = (step: number) => page.evaluate(skipPlaybackTo, step);
   const pageDownUntil = (check: () => Promise<boolean>) =>
     expect.poll(async () => (await check()) || page.keyboard.press('PageDown'), { intervals: [50], timeout: 120_000 }).toBe(true);
   await openUnseeded(page);
@@ -26,12 +29,15 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
     await drop(page, 'lesson.etcdscope.json', Buffer.from(JSON.stringify(scenes[0])));
     await expect(next).toHaveText(/put /);
     await n1.press('Enter');
+    await skipTo(1);
     await plainNext.click();
+    await skipTo(2);
     await expect(next).toHaveText(/^Crash/);
     await whenAutosaving(page);
     await page.reload();
     await expect(next).toHaveText(/^Crash/);
     await page.locator('[data-action-target]').click();
+    await skipTo(3);
     await expect(n1).not.toHaveAttribute('data-health', 'up');
     await expect(lesson).toHaveAttribute('data-where', 'step');
     await leaveLessonButton(page).click();
@@ -42,7 +48,9 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
   await openFromCatalog(page, 'intro');
   await expect(next).toHaveText(/put /);
   await n1.click();
+  await skipTo(1);
   await plainNext.click();
+  await skipTo(2);
   await expect(next).toHaveText(/^Crash/);
   const prompt = page.locator('[data-region="prompt"] input');
   await test.step('`/` takes over without losing a key, and the way back hides the prompt again', async () => {
@@ -56,6 +64,11 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
     await expect(next).toHaveText(/^Crash/);
     await expect(prompt).not.toBeInViewport();
   });
+  // intro.spec.ts walks through the stops in between.
+  await leaveLessonButton(page).click();
+  await expect(lesson).toBeHidden();
+  const intro = builtInLesson('intro');
+  await continueLessonAt(page, intro, stepsOf(intro).length - 2);
   await pageDownUntil(() => ending.isVisible());
   await page.keyboard.press('PageUp');
   await expect(lesson).toHaveAttribute('data-where', 'step');

@@ -42,15 +42,35 @@ export async function continueLessonAt(page: Page, lesson: Lesson, step: number)
 
 /** Runs in the page: answers questions and skips playback until the step is shown. */
 export async function walkTo({ id, at }: { id: string; at: number }): Promise<void> {
+  const position = (): DOMStringMap => document.querySelector<HTMLElement>('[data-lesson][data-step]')?.dataset ?? {};
+  const isPlaying = () => position().where === 'between' && window.etcdscope?.run().state().playing;
+  const press = () =>
+    (
+      document.querySelector<HTMLElement>('[data-answer], [data-action="skipToExplanation"]') ??
+      document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
+    )?.click();
   for (;;) {
     await window.etcdscope?.whenIdle();
-    const { lesson, step, where } = document.querySelector<HTMLElement>('[data-lesson][data-step]')?.dataset ?? {};
+    const { lesson, step, where } = position();
     if (lesson !== id) continue;
     if (where === 'step' && Number(step) >= at) return;
-    if (where === 'step' || window.etcdscope?.run().state().playing)
+    if (where === 'step') {
+      press();
+      // One task renders the button that skips, without waiting for frames of the playback.
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    if (isPlaying()) press();
+  }
+}
+
+/** Runs in the page: skips playback until the step is shown. Unlike {@link walkTo}, it never leaves a stop. */
+export async function skipPlaybackTo(at: number): Promise<void> {
+  while (document.querySelector(`[data-lesson][data-step="${at}"]:not([data-where="between"])`) === null) {
+    if (document.querySelector('[data-where="between"]') && window.etcdscope?.run().state().playing)
       (
-        document.querySelector<HTMLElement>('[data-answer], [data-action="skipToExplanation"]') ??
+        document.querySelector<HTMLElement>('[data-action="skipToExplanation"]') ??
         document.querySelector<HTMLElement>('[data-action="nextInLesson"]')
       )?.click();
+    await window.etcdscope?.whenIdle();
   }
 }
