@@ -1,4 +1,10 @@
-// Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
+/**
+ * Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
+ *
+ * @covers src/ui/persistence
+ * @covers src/ui/app/scriptingApi.ts
+ * @covers src/ui/app/scriptAliases.ts
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,7 +15,7 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
-import { advanceBy, consoleLines, drop, inPage, openPage, pause, pauseWhenReady, ready, SECOND } from './helpers.ts';
+import { advanceBy, consoleLines, drop, inPage, openPage, pause, pauseWhenReady, ready, SECOND, typeLine } from './helpers.ts';
 import { serveLesson, walkTo } from './lessonFixtures.ts';
 import {
   chooseMenuItem,
@@ -21,6 +27,7 @@ import {
   openView,
   viewContent,
 } from './navigation.ts';
+import { type RecordedStorage, restoreStorage } from './recordedStorage.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -57,10 +64,8 @@ for (const [script, releases] of releasesByScript) {
 
 /** Opens the page with the recorded IndexedDB databases and web storage. */
 async function openWithStorage(page: Page, path: string, isSameTab: boolean): Promise<void> {
-  const { sessionStorage: session, ...stored } = jsonOf(path);
-  await resetTab(page);
-  await page.context().setStorageState({ cookies: [], origins: [{ ...stored, origin: new URL(page.url()).origin }] });
-  if (isSameTab) await page.evaluate((items) => void Object.assign(sessionStorage, items), session);
+  const recorded: RecordedStorage = jsonOf(path);
+  await restoreStorage(page, isSameTab ? recorded : { ...recorded, sessionStorage: {} });
   await page.goto('./');
 }
 
@@ -87,6 +92,7 @@ const ONE_FOR_EACH_FORMAT = ['7237d82', '4eb0599c', '1fda3903'];
 
 function testStoredRuns(release: string, activities = inLesson('L02')): void {
   const { hash, current, otherBranch } = jsonOf(`${release}/run.json`);
+  const standsForFormat = IS_EXHAUSTIVE || ONE_FOR_EACH_FORMAT.includes(release);
 
   async function expectRun(page: Page, expected: object): Promise<void> {
     await ready(page);
@@ -99,9 +105,13 @@ function testStoredRuns(release: string, activities = inLesson('L02')): void {
       .toEqual(['n1 $ put mine 123', 'OK', 'n1 $ get mine', 'mine', '123']);
   }
 
-  async function expectBothBranches(page: Page): Promise<void> {
+  async function expectCurrentBranch(page: Page): Promise<void> {
     await expectRun(page, current);
     await expectConsole(page);
+  }
+
+  async function expectBothBranches(page: Page): Promise<void> {
+    await expectCurrentBranch(page);
     await openView(page, 'timeline');
     await page.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
     await expectRun(page, otherBranch);
@@ -111,32 +121,44 @@ function testStoredRuns(release: string, activities = inLesson('L02')): void {
     test(`a tab that was in a ${name} continues it, and returns to the run before it`, async ({ page }) => {
       await openWithStorage(page, `${release}/storage-in-${name}.json`, true);
       await checkAndLeave(page);
-      await expectBothBranches(page);
+      await (standsForFormat ? expectBothBranches(page) : expectCurrentBranch(page));
     });
   }
 
-  if (!IS_EXHAUSTIVE && !ONE_FOR_EACH_FORMAT.includes(release)) return;
+  if (!standsForFormat) return;
 
-  test('a link and a run file open with their console', async ({ page }) => {
-    await page.goto(`./${hash}`);
-    await expectRun(page, current);
-    await expectConsole(page);
-    await openPage(page, { seed: 3 });
-    await drop(page, 'run.etcdscope.json', fileOf(`${release}/run.etcdscope.json`));
-    await expectRun(page, current);
-    await expectConsole(page);
-  });
+  test('an autosaved run, a run file, a link and a saved run open with their console and their branches', async ({ page }) => {
+    /** Adds to the console first, so that the run on the page cannot pass for the one that is opened. */
+    async function replaceRun(open: () => Promise<unknown>): Promise<void> {
+      await typeLine(page, 'version');
+      await expect(page.getByRole('log')).toContainText('etcdctl version');
+      const old = await page.evaluateHandle(() => window.etcdscope?.run());
+      await open();
+      await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
+    }
 
-  test('an autosaved run continues with its branches', async ({ page }) => {
-    await openWithStorage(page, `${release}/storage.json`, true);
-    await expectBothBranches(page);
-  });
+    await test.step('the autosaved run', async () => {
+      await openWithStorage(page, `${release}/storage.json`, true);
+      await expectBothBranches(page);
+    });
 
-  test('a saved run opens with its branches', async ({ page }) => {
-    await openWithStorage(page, `${release}/storage.json`, false);
-    await openMyRuns(page);
-    await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
-    await expectBothBranches(page);
+    await test.step('the file', async () => {
+      await replaceRun(() => drop(page, 'run.etcdscope.json', fileOf(`${release}/run.etcdscope.json`)));
+      await expectCurrentBranch(page);
+    });
+
+    await test.step('the link', async () => {
+      await replaceRun(() => page.evaluate((link) => location.assign(link), hash));
+      await expectCurrentBranch(page);
+    });
+
+    await test.step('the saved run', async () => {
+      await replaceRun(async () => {
+        await openMyRuns(page);
+        await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
+      });
+      await expectBothBranches(page);
+    });
   });
 }
 
