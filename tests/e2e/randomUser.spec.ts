@@ -1,5 +1,5 @@
 /**
- * The random user, with one seed for each kind of URL, and replays of what it has found.
+ * The random user, with one seed for each of the first kinds of URL (with TEST_SCALE, for all), and replays of what it has found.
  *
  * @covers src/ui/app/layouts
  */
@@ -11,14 +11,18 @@ import type { Step } from './randomUser/steps.ts';
 import { describeFindings, visit } from './randomUser/visit.ts';
 
 const STEP_COUNT = scaled(16);
+const SEED_COUNT = Math.min(scaled(4), URLS_BY_KIND.length);
 
-const test = base.extend<{ buildUrl: string }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
-  buildUrl: async ({}, use) => {
-    const server = await serveBuild('dist');
-    await use(server.url);
-    await server.close();
-  },
+const test = base.extend<object, { buildUrl: string }>({
+  buildUrl: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
+    async ({}, use) => {
+      const server = await serveBuild('dist');
+      await use(server.url);
+      await server.close();
+    },
+    { scope: 'worker' },
+  ],
 });
 
 const FIRST_SEED = (PROPERTY_SEED - 1) * URLS_BY_KIND.length;
@@ -61,7 +65,7 @@ for (const [title, steps] of Object.entries(REPLAYS))
     expect(result.steps).toHaveLength(steps.length);
   });
 
-for (const seed of URLS_BY_KIND.map((_, kind) => FIRST_SEED + kind))
+for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed++)
   test(`the random user finds nothing with seed ${seed}`, async ({ browser, buildUrl }) => {
     const result = await visit(browser, buildUrl, randomSteps(seed, STEP_COUNT));
     expect(result.findings, describeFindings(result)).toEqual([]);
