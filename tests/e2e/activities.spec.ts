@@ -8,8 +8,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { drop, inPage, openUnseeded, pauseWhenReady, storedKeys, typeLine } from './helpers.ts';
-import { serveReleasedLesson } from './lessonFixtures.ts';
+import { drop, inPage, openUnseeded, pauseWhenReady, replacing, storedKeys, typeLine } from './helpers.ts';
 import { backToLessonButton, openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -32,41 +31,64 @@ async function expectOnly(page: Page, name: string): Promise<void> {
     else await expect(page.locator(header)).toHaveCount(0);
 }
 
-for (const [device, viewport] of [
-  ['laptop', { width: 1366, height: 657 }],
-  ['phone', { width: 390, height: 664 }],
-] as const)
-  test(`on a ${device}, an activity ends the one before, survives a reload, and leads back to the user's run`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    await openUnseeded(page);
-    await whenAutosaving(page);
-    await inPage(page, (run) => run.act({ type: 'crash', member: 5 }));
-    if (device === 'phone') await phoneTab(page, 'Store').click();
-    for (const name of ['lesson', 'scene', 'tutorial', 'lesson', 'file'] as const)
-      await test.step(name, async () => {
-        const old = await page.evaluateHandle(() => window.etcdscope?.run());
-        await OPEN[name](page);
-        await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
-        await pauseWhenReady(page);
-        await expectOnly(page, name);
-        await page.reload();
-        await pauseWhenReady(page);
-        await expectOnly(page, name);
-      });
-    await test.step('Back and Forward', async () => {
-      for (const name of ['lesson', 'tutorial', 'scene']) {
-        await page.goBack();
-        await expectOnly(page, name);
-      }
-      for (const name of ['tutorial', 'lesson', 'file']) {
-        await page.goForward();
-        await expectOnly(page, name);
-      }
+async function open(page: Page, name: keyof typeof OPEN): Promise<void> {
+  await replacing(page, () => OPEN[name](page));
+  await expectOnly(page, name);
+}
+
+async function expectAfterReload(page: Page, name: string): Promise<void> {
+  await page.reload();
+  await pauseWhenReady(page);
+  await expectOnly(page, name);
+}
+
+async function startOwnRun(page: Page): Promise<void> {
+  await openUnseeded(page);
+  await whenAutosaving(page);
+  await inPage(page, (run) => run.act({ type: 'crash', member: 5 }));
+}
+
+async function returnToOwnRun(page: Page): Promise<void> {
+  await page.locator('[data-action="backToMyRun"]').click();
+  await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
+  await expectOnly(page, 'own');
+}
+
+test("an activity ends the one before, survives a reload, and leads back to the user's run", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await startOwnRun(page);
+  for (const name of ['lesson', 'scene', 'tutorial'] as const)
+    await test.step(name, async () => {
+      await open(page, name);
+      await expectAfterReload(page, name);
     });
-    await page.locator('[data-action="backToMyRun"]').click();
-    await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
-    await expectOnly(page, 'own');
+  await test.step('a file ends a lesson', async () => {
+    await open(page, 'lesson');
+    await open(page, 'file');
+    await expectAfterReload(page, 'file');
   });
+  await test.step('Back and Forward', async () => {
+    for (const name of ['lesson', 'tutorial', 'scene']) {
+      await page.goBack();
+      await expectOnly(page, name);
+    }
+    for (const name of ['tutorial', 'lesson', 'file']) {
+      await page.goForward();
+      await expectOnly(page, name);
+    }
+  });
+  await returnToOwnRun(page);
+});
+
+test('on a phone, the header of each activity is in view, whichever tab was open', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await startOwnRun(page);
+  await phoneTab(page, 'Store').click();
+  for (const name of ['lesson', 'scene', 'tutorial'] as const) await open(page, name);
+  await expectAfterReload(page, 'tutorial');
+  for (const name of ['lesson', 'file'] as const) await open(page, name);
+  await returnToOwnRun(page);
+});
 
 for (const query of ['?', '?seed=7&'])
   test(`Back leads from ${query}lesson=L05 to the student's branch of L01, and Forward returns`, async ({ page }) => {
@@ -74,9 +96,9 @@ for (const query of ['?', '?seed=7&'])
       page.waitForFunction((text) => sessionStorage.getItem('etcdscope.lesson')?.includes(text), id);
     const typed = () =>
       inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'call' && action.text.includes('mine')));
-    await serveReleasedLesson(page, 'L01');
     await openUnseeded(page, `./${query}lesson=L01`);
     await expectLesson('L01');
+    await page.locator('[data-action="takeOver"]').click();
     await typeLine(page, 'put mine 1');
     await expect.poll(typed).toHaveLength(1);
     await expect.poll(() => storedKeys(page, 'etcdscope.branches', 'trees')).not.toEqual([]);
