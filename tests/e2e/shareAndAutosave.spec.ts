@@ -128,7 +128,7 @@ test('a link opens the same state in another browser, with command history and w
   expect(await summaryOf(page)).toEqual({ ...sent, islands: 1 }); // the playhead is before the partition
 });
 
-test('a partition and its consoles survive reloads and an upgrade of the database', async ({ page }) => {
+test('a partition and its consoles survive reloads, an upgrade of the database, and saving as a file', async ({ page }) => {
   await openUnseeded(page);
   await buildScene(page);
 
@@ -196,6 +196,31 @@ test('a partition and its consoles survive reloads and an upgrade of the databas
     expect(Object.keys(await keysByStore(page))).toEqual(expect.arrayContaining(['checkpoints', 'plans']));
     expect(await inPage(page, (run) => run.planned().map(({ action }) => action.type))).toEqual(['crash']);
   });
+
+  await test.step('a file saved in the past opens with the later history, and a damaged one is rejected with its line', async () => {
+    await inPage(page, (run) => run.seek(run.live() - 1_000_000));
+    const sent = await summaryOf(page);
+    await openShare(page);
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save as a file' }).click(),
+    ]);
+    expect(saved.suggestedFilename()).toMatch(/^5-members-\d\dm\d\ds\.etcdscope\.json$/);
+    const file = readFileSync(await saved.path());
+    await page.keyboard.press('Escape');
+
+    await drop(page, 'mine.etcdscope.json', Buffer.from(file.toString().replace('"at"', '"sat"')));
+    const refused = page.getByRole('dialog', { name: 'mine.etcdscope.json cannot be opened' });
+    await expect(refused).toContainText(/Line \d+, journal\[0\]/);
+    await refused.getByRole('button', { name: 'Close' }).click();
+    expect(await summaryOf(page)).toEqual(sent);
+
+    await advanceBy(page, SECOND);
+    await drop(page, 'mine.txt', file);
+    await expect(page.getByRole('status')).toContainText('Opened a run');
+    await ready(page);
+    expect(await summaryOf(page)).toEqual(sent);
+  });
 });
 
 /** The keys of every object store in the autosave database. */
@@ -214,14 +239,25 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
   });
 }
 
-test('a reload continues from a checkpoint, and the history is rebuilt in the background', MAIN_FLOW, ({ page }) =>
-  checkResume(page, 4),
-);
+test('a reload continues from a checkpoint, and the history is rebuilt in the background', MAIN_FLOW, async ({ page }) => {
+  await openBusyRun(page);
+  const members = await inPage(page, (run) => run.digestsAt(7_000_000));
+  await expectResume(page, 4);
+  await inPage(page, (run) => run.prove());
+  await page.waitForFunction(() => window.etcdscope?.run().state().missing === undefined);
+  expect(await inPage(page, (run) => run.state().proof)).toBe('same');
+  expect(await inPage(page, (run) => run.digestsAt(7_000_000))).toEqual(members);
+  await inPage(page, (run) => run.seek(9_600_000));
+  expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
+});
 
-test('inline members continue from a checkpoint without a worker', ({ page }) => checkResume(page, 0));
+test('inline members continue from a checkpoint without a worker', async ({ page }) => {
+  await openBusyRun(page);
+  await expectResume(page, 0);
+});
 
-/** @param workerCount of the four running members; a member that resumes in a worker has it before the run is ready */
-async function checkResume(page: Page, workerCount: number): Promise<void> {
+/** Opens a run that is long enough for a checkpoint, and advances one second beyond that. */
+async function openBusyRun(page: Page): Promise<void> {
   await openUnseeded(page);
   const puts = Array.from({ length: 500 }, (_, i) => ({ at: 4 + i / 100, client: 3 + (i % 4), put: [`k${i % 9}`, `v${i}`] }));
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
@@ -229,9 +265,11 @@ async function checkResume(page: Page, workerCount: number): Promise<void> {
   await page.waitForFunction(() => window.etcdscope?.run().live() === 10_000_000);
   await expect.poll(() => storedKeys(page, 'etcdscope', 'checkpoints')).toHaveLength(1);
   await advanceBy(page, SECOND);
-  const before = await summaryOf(page);
-  const members = await inPage(page, (run) => run.digestsAt(7_000_000));
+}
 
+/** @param workerCount of the four running members; a member that resumes in a worker has it before the run is ready */
+async function expectResume(page: Page, workerCount: number): Promise<void> {
+  const before = await summaryOf(page);
   await page.addInitScript(() => {
     const poll = () => {
       const until = window.etcdscope?.run().state().missing?.until;
@@ -246,12 +284,6 @@ async function checkResume(page: Page, workerCount: number): Promise<void> {
   // Only the last second was replayed.
   await expect(page.locator('html')).toHaveAttribute('data-resumed', '10000000');
   expect(await inPage(page, (run) => run.timeline().events.length)).toBe(501);
-  await inPage(page, (run) => run.prove());
-  await page.waitForFunction(() => window.etcdscope?.run().state().missing === undefined);
-  expect(await inPage(page, (run) => run.state().proof)).toBe('same');
-  expect(await inPage(page, (run) => run.digestsAt(7_000_000))).toEqual(members);
-  await inPage(page, (run) => run.seek(9_600_000));
-  expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
 }
 
 test('planned actions happen exactly once across reloads, and a playing run keeps playing', async ({ page }) => {
@@ -366,30 +398,6 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await toastUndoButton(page).click();
     await expect(progress).toBeVisible();
   });
-});
-
-test('a file saved in the past opens with the later history, and a damaged one is rejected with its line', async ({ page }) => {
-  await openUnseeded(page);
-  await buildScene(page);
-  await inPage(page, (run) => run.seek(run.live() - 1_000_000));
-  const sent = await summaryOf(page);
-  await openShare(page);
-  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
-  expect(saved.suggestedFilename()).toMatch(/^5-members-\d\dm\d\ds\.etcdscope\.json$/);
-  const file = readFileSync(await saved.path());
-  await page.keyboard.press('Escape');
-
-  await drop(page, 'mine.etcdscope.json', Buffer.from(file.toString().replace('"at"', '"sat"')));
-  const refused = page.getByRole('dialog', { name: 'mine.etcdscope.json cannot be opened' });
-  await expect(refused).toContainText(/Line \d+, journal\[0\]/);
-  await refused.getByRole('button', { name: 'Close' }).click();
-  expect(await summaryOf(page)).toEqual(sent);
-
-  await advanceBy(page, SECOND);
-  await drop(page, 'mine.txt', file);
-  await expect(page.getByRole('status')).toContainText('Opened a run');
-  await ready(page);
-  expect(await summaryOf(page)).toEqual(sent);
 });
 
 test('each tab autosaves its own run, also if it is a duplicate', async ({ page, context }) => {
