@@ -103,9 +103,11 @@ test.for(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', asy
 
   for (const route of ['playing', 'skipping']) {
     await player.open(id);
-    for (const [step, { type }] of steps.entries()) {
+    for (const [step, { type, scene, at }] of steps.entries()) {
       await arrive(step, route);
-      if (route === 'playing') {
+      // A saved run does not depend on the step, so steps at the same moment need only one reload.
+      const isNewMoment = steps[step - 1]?.scene !== scene || steps[step - 1]?.at !== at;
+      if (route === 'playing' && isNewMoment) {
         const { run } = reopenRun(serializeBranch(runOf(app), undefined));
         await expectChecked(run, step, 'reloading').finally(run.dispose);
       }

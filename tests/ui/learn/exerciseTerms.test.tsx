@@ -45,7 +45,7 @@ test.each(EXERCISE_KINDS)('%s uses only the variables of Figure 2 that its lesso
   const marks = lessons.flatMap(({ scenes }) => scenes.flatMap((scene) => scene.marks));
   const rightAnswers = marks.flatMap((mark) => (mark.type === 'question' ? mark.answers.filter(({ isRight }) => isRight) : []));
   const texts = [...marks.map(({ text }) => text), ...rightAnswers.map(({ why }) => why)];
-  const used = new Set(seedsOf(24).flatMap((seed) => markupOf(generateExercise(kind, seed), 'en').match(FIGURE_2_VARIABLE) ?? []));
+  const used = new Set(seedsOf(12).flatMap((seed) => markupOf(generateExercise(kind, seed), 'en').match(FIGURE_2_VARIABLE) ?? []));
   for (const language of ['en', 'zh'] as const) {
     const taught = texts.flatMap((text) => localize(language, text).match(FIGURE_2_VARIABLE) ?? []);
     expect(

@@ -41,7 +41,9 @@ export async function createStateCheck(lesson: Lesson) {
     if (type === 'end') return;
     const stop = stopsOf(lesson.scenes[scene]?.marks ?? []).findIndex((each) => each.at === at);
     await run.whenIdle();
-    const state = stateOf(run.publishedFrame(), await run.query('digests', run.playhead() + 1));
+    // A reloaded run is at live, so its members can answer. Its historian would first replay the whole run.
+    const digests = await (route === 'reloading' && run.state().atLive ? run.digests() : run.query('digests', run.playhead() + 1));
+    const state = stateOf(run.publishedFrame(), digests);
     const expected = checked[scene]?.[stop];
     const message = `step ${step}, by ${route}`;
     expect(run.playhead(), message).toBe(at);
