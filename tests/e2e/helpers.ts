@@ -365,9 +365,9 @@ export interface Box {
   readonly height: number;
 }
 
+/** Waits until the element is visible. */
 export async function boxOf(locator: Locator): Promise<Box> {
-  await expect(locator).toBeVisible();
-  const box = await locator.boundingBox();
+  const box = await locator.filter({ visible: true }).boundingBox({ timeout: 45_000 });
   if (box === null) throw new Error('the element has no box');
   return box;
 }

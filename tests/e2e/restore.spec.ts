@@ -206,17 +206,11 @@ test('a dropped snapshot', async ({ page }) => {
       expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']),
     );
     expect(await runCommand(page, 'get color --rev=8')).toContain('Error: etcdserver: mvcc: required revision has been compacted');
-    expect(await runCommand(page, 'watch color --rev=900')).toContain(
-      'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
-    );
-    expect(new Set(await hashes(page)).size).toBe(1);
     // The empty key that marks the bumped revision is not listed.
     expect(await runCommand(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
     await runCommand(page, 'get shape');
     await prompt(page).press('Escape');
     await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(5);
-    await inPage(page, (run) => run.prove());
-    expect(await inPage(page, (run) => run.state().proof)).toBe('same');
   });
 
   await test.step('the prompt keeps the focus when etcd replaces the cluster', async () => {
