@@ -30,6 +30,13 @@ async function waitForLine(page: Page, line: string): Promise<void> {
   await expect.poll(printed, { intervals: [20] }).toContain(line);
 }
 
+/** Runs in the page: the notice about slow playback appears at once, and not after five seconds. */
+function skipNoticeDelay(): void {
+  const startTimer = window.setTimeout.bind(window);
+  const setTimeout = (callback: () => void, delayMs?: number) => startTimer(callback, delayMs === 5_000 ? 0 : delayMs);
+  Object.assign(window, { setTimeout });
+}
+
 const LOOP = `i=0
 while true; do
   i=$((i+1))
@@ -92,6 +99,7 @@ test('pasted and typed scripts', async ({ page }) => {
 
   await test.step('during a script at a slow fixed speed, the page points to the speed menu', async () => {
     await prompt(page).press('Control+l');
+    await page.evaluate(skipNoticeDelay);
     await paste(page, 'while true; do put k v; done\n');
     const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Fixed speed”).' });
     await page.evaluate((speed) => window.etcdscope?.run().setSpeed(speed), SLOWEST);
