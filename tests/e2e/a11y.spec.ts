@@ -3,7 +3,6 @@
  * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
  *
  * @covers src/ui/core/theme
- * @covers src/ui/components
  * @covers src/ui/features/help
  * @covers src/ui/features/openRun
  */

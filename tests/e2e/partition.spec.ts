@@ -5,6 +5,8 @@
  * @covers src/ui/regions/stage
  * @covers src/ui/regions/console
  * @covers src/ui/regions/log
+ * @covers src/workers
+ * @covers src/console
  */
 import { expect, type Page } from '@playwright/test';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';

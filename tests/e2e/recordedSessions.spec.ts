@@ -4,6 +4,7 @@
  * the console's tabs, interactive input, Ctrl-C, Ctrl-D and curl. Exit codes are read with `echo $?`.
  *
  * @covers src/ui/regions/console
+ * @covers src/console
  */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
