@@ -109,3 +109,10 @@ test.describe('by touch', () => {
     await expect(welcome).toBeHidden();
   });
 });
+
+test('a link sets the storage quota and the view', async ({ page }) => {
+  await page.goto('./?quota=4194304&view=simple');
+  await pauseWhenReady(page);
+  expect(await inPage(page, (run) => run.scenario.quotaBytes)).toBe(4_194_304);
+  await expect(page.getByRole('button', { name: 'Simple', pressed: true })).toBeVisible();
+});

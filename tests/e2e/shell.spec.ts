@@ -1,7 +1,7 @@
 /**
  * Shell scripts pasted into the built page, under its Content-Security-Policy. Their output is checked in detail without a browser.
  *
- * @covers src/ui/regions/console/prompt
+ * @covers src/ui/regions/console
  * @covers src/console
  */
 import { readFileSync } from 'node:fs';
