@@ -69,7 +69,8 @@ export function project(frameBuilder: FrameBuilder, time: number): Frame {
     if (fold.position < nearbyEnd) addKeyframeIfDue(nearby, fold, NEARBY_INTERVAL);
   }
   settleChanges(fold, Math.min(Math.floor(time) + 1, recording.live), recording);
-  settleFold(fold, time);
+  // The rows at `live` are not recorded yet, and one of them may say that a message which arrives then is lost.
+  settleFold(fold, Math.min(time, recording.live - 1));
   frameBuilder.time = time;
   refresh(frameBuilder);
   return frameBuilder.frame;
