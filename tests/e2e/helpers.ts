@@ -133,7 +133,7 @@ export async function whileFastForwarding(page: Page, wait: () => Promise<unknow
     page,
     (run, id) => {
       window.clearInterval(id);
-      run.holdClock(run.state().isClockHeld); // resets the frame timing, which is now ahead of the browser's
+      run.holdClock(run.state().isClockHeld === true); // resets the frame timing, which is now ahead of the browser's
     },
     timer,
   );
