@@ -2,6 +2,7 @@
  * axe finds no violations in the first visit of each theme, a partition with a menu, the split console, the timeline's lanes, the
  * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
  *
+ * @covers src/ui/components/styles/tokens.css
  * @covers src/ui/core/theme
  * @covers src/ui/features/help
  * @covers src/ui/features/openRun

@@ -2,6 +2,7 @@
  * Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
  * Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
  *
+ * @covers src/ui/components/styles
  * @covers src/ui/app/layouts
  * @covers src/ui/core/arrangement
  * @covers src/ui/regions/stage

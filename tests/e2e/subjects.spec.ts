@@ -3,6 +3,7 @@
  * and a phone. That each subject is shown is a property of the arrangement (tests/ui/core/arrangement). Here the longest text of
  * each kind and of each region is measured; with TEST_SCALE, all are. course.spec.ts measures the lesson steps on a laptop.
  *
+ * @covers src/ui/components/styles/subject.css
  * @covers src/ui/core/arrangement
  * @covers src/ui/learn/scenes
  */
