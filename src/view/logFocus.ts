@@ -11,6 +11,7 @@ import { isPresent } from './frame/membership.ts';
 import { textsOn } from './frame/tablesAt.ts';
 import type { IndexRange } from './rules/decision.ts';
 import { committedTerm } from './selectors/entryFate.ts';
+import { isPublication } from './selectors/internalRuns.ts';
 import { fillAt, type LogCell, lockEntryOf, logWindow, newestIndex } from './selectors/logGrid.ts';
 
 /** Client entries are searched for among this many committed entries, which is more than any screen shows. */
@@ -83,7 +84,7 @@ export function startUpEnd(frame: Frame): number {
     const entry = entryText(frame.texts, committedTerm(frame, end + 1), end + 1);
     if (entry === undefined || entry.call > 0) break;
     if (entry.kind === 'conf' && entry.term === 1) added++;
-    else if (entry.kind === 'other' && ['memberAttributes', 'clusterVersion'].includes(entry.key)) published.add(entry.value);
+    else if (isPublication(entry)) published.add(entry.value);
     else if (entry.kind !== 'noop' || added === 0) break;
     end++;
   }

@@ -1,23 +1,19 @@
-/**
- * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
- * actions.
- */
+/** Pure selectors for the stage: a member's label, votes, pending value, election timer and available membership actions. */
 
-import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
+import { appliedValue } from './data/appliedStore.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
-import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
+import type { CallFrame, Frame, MemberFrame } from './frame/frame.ts';
 import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
-import { tablesOn, textsOn } from './frame/tablesAt.ts';
+import { textsOn } from './frame/tablesAt.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
 import { isDoomedOn } from './selectors/entryFate.ts';
-import { fillAt, isCompacted, leaderMarkOf, newestIndex } from './selectors/logGrid.ts';
-import { highestAppliedIndex } from './selectors/storeLag.ts';
+import { leaderMarkOf } from './selectors/logGrid.ts';
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleLabel =
@@ -126,28 +122,6 @@ export function voteMarks(frame: Frame, member: MemberFrame): readonly VoteMark[
   });
 }
 
-/** The last `cells` log indexes, the same for every member. They end at the highest index of any member. */
-export function newestWindow(frame: Frame, cells: number): readonly number[] {
-  const newest = Math.max(cells, newestIndex(frame));
-  return Array.from({ length: cells }, (_, i) => newest - cells + 1 + i);
-}
-
-export interface MiniCell {
-  readonly index: number;
-  /** 0 = this member has no entry there. */
-  readonly term: number;
-  readonly fill: Fill | 'none' | 'compacted';
-}
-
-/** This member's entry at each index, with its state as far as the member itself knows. */
-export function miniCells(member: MemberFrame, window: readonly number[]): readonly MiniCell[] {
-  return window.map((index) => {
-    if (isCompacted(member, index)) return { index, term: 0, fill: 'compacted' };
-    const fill = fillAt(member, index);
-    return { index, term: fill === undefined ? 0 : logTerm(member.log, index), fill: fill ?? 'none' };
-  });
-}
-
 /** Number of entries searched for the latest put. */
 const LOOK_BACK = 4_000;
 
@@ -179,18 +153,6 @@ export function followedKey(frame: Frame): string | undefined {
   return (frame.unsafe.length > 0 ? frame.lastPutKey : undefined) ?? [...frame.initialStore.values.keys()].at(-1);
 }
 
-export interface AppliedValue {
-  /** undefined = the member has no such key. */
-  readonly value: string | undefined;
-  /** Entry that last changed it; 0 = none did. */
-  readonly index: number;
-}
-
-/** A key's value at a member. */
-export function appliedValue(frame: Frame, member: MemberFrame, key: string): AppliedValue {
-  return valueAtIndex(frame, tablesOn(frame, member), member.appliedIndex, key);
-}
-
 /** Whether a put of the key is in progress, or any running member has a value or an uncommitted put of it. */
 export function isKeyKnown(frame: Frame, key: string): boolean {
   if (frame.calls.some((call) => call.kind === 'put' && call.key === key && call.state === 'open')) return true;
@@ -198,12 +160,6 @@ export function isKeyKnown(frame: Frame, key: string): boolean {
     (member) =>
       member.health === 'up' && (appliedValue(frame, member, key).value ?? uncommittedPut(frame, member, key)) !== undefined,
   );
-}
-
-/** Whether another member has applied a later write of the key, even one of the same value. */
-export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
-  if (member.former !== undefined) return false;
-  return valueAtIndex(frame, frame, highestAppliedIndex(frame), key).index > appliedValue(frame, member, key).index;
 }
 
 /** The value of the latest put of a key in a member's log that it does not know to be committed, and that is not doomed. */
@@ -214,20 +170,6 @@ export function uncommittedPut(frame: Frame, member: MemberFrame, key: string): 
     if (text?.kind === 'put' && text.key === key && !isDoomedOn(frame, member, index)) return text.value;
   }
   return undefined;
-}
-
-/** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
-function valueAtIndex(
-  { initialStore }: Frame,
-  { changes }: Pick<Frame, 'changes'>,
-  appliedIndex: number,
-  key: string,
-): AppliedValue {
-  const ofKey = changes.get(key) ?? [];
-  const last = ofKey[firstWhere(ofKey.length, (i) => (ofKey[i]?.index ?? 0) > appliedIndex) - 1];
-  if (last !== undefined) return { value: last.value, index: last.index };
-  // A member that joined later lacks the initial store until it has caught up.
-  return { value: appliedIndex >= initialStore.index ? initialStore.values.get(key) : undefined, index: 0 };
 }
 
 /** The remaining fraction of the election timer at `time`, 1 … 0; undefined if no timer is running. Raft §5.2. */

@@ -56,7 +56,10 @@ export const legend = {
       'Uncommitted value',
       'With a question mark: a put in the member’s log that it does not know to be committed.',
     ),
-    miniLog: row('Mini log', 'Where the Raft log is not on screen: the member’s latest entries, filled as there.'),
+    miniLog: row(
+      'End of the log',
+      'The indexes of the latest entries, filled as in the Raft log. The bar follows the member’s commit index.',
+    ),
   },
   marks: {
     entry: row('Entries', 'An AppendEntries with entries, coloured like their cells.'),
@@ -131,7 +134,7 @@ export const legend = {
     absent: row('No entry', 'This member’s log ends before this index.'),
     commitIndex: row(
       'Commit index',
-      'The bar follows the last entry that this member knows to be committed. The row ends with its index.',
+      'The bar follows the last entry that this member knows to be committed. Its index stands beside the member’s name.',
     ),
     down: row('Down', 'Grey: the entries are on the disk of a member that is not running, and so has no commit index.'),
     nextIndex: row(
@@ -142,7 +145,10 @@ export const legend = {
       'matchIndex',
       'The leader knows that the log above matches its own up to here. Once logs differ, a button above the log shows both markers.',
     ),
-    conflict: row('Conflict', 'Struck out: this entry or an earlier one conflicts with a committed entry, so it can never commit.'),
+    conflict: row(
+      'Conflict',
+      'Struck out: this entry or an earlier one conflicts with a committed entry, so it can never commit. Once discarded, it stays beside its row until your next action.',
+    ),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),
   },

@@ -12,7 +12,7 @@ export const log = {
   member: 'Member',
   moreEntries: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,
-  commitLabel: 'commit',
+  commitLabel: 'commit index',
   /** The accessible name of a row. A member that is down has no commit index. */
   row: (name: string, role: string, commitIndex: number | undefined) =>
     commitIndex === undefined ? `${name}, ${role}` : `${name}, ${role}, commit index ${commitIndex}`,
@@ -25,6 +25,12 @@ export const log = {
   latest: 'Latest',
   startUp: 'start-up',
   openStartUp: (end: number) => `Show entries 1 to ${end}, which etcd wrote at start-up`,
+  internal: 'internal',
+  openInternal: (first: number, last: number) =>
+    `Show entries ${first} to ${last}, which etcd wrote for itself and which change no key`,
+  discarded: 'discarded',
+  describeDiscarded: (command: string, index: number, count: number) =>
+    count === 1 ? `Discarded entry ${index}: ${command}` : `Discarded ${count} entries, among them entry ${index}: ${command}`,
   /** Precedes the client's name in a cell. The column is sized for `asked`, so its two outcomes must be no longer. */
   lockSteps: {
     lock: { asked: 'asks: ', holding: 'lock: ', waiting: 'wait: ', released: 'unlock: ' },
@@ -89,11 +95,11 @@ export const log = {
   legend: {
     region: 'Legend',
     colour: 'Colour shows the term.',
-    shape: 'Shape shows the role.',
     red: 'Red marks a fault.',
     fill: 'Entries:',
     memory: 'in memory',
     disk: 'on disk',
     committed: 'committed',
+    settled: 'applied by all running',
   },
 };

@@ -18,6 +18,7 @@ export { console } from './console.ts';
 export { consoleHints } from './consoleHints.ts';
 export { contentLinks } from './contentLinks.ts';
 export { counterexampleSearch } from './counterexampleSearch.ts';
+export { data } from './data.ts';
 export { diagnoses } from './diagnoses.ts';
 export { etcdctlHelp } from './etcdctlHelp.ts';
 export { events } from './events.ts';

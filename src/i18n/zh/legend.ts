@@ -45,7 +45,7 @@ export const legend: typeof english = {
     ],
     oldValue: ['旧值', '节点下方是它已应用的值。“旧值”表示其他节点已应用了这个 key 更新的写入。'],
     pendingValue: ['未提交的值', '带问号的值已写入该节点的日志，但它还不知道是否已提交。'],
-    miniLog: ['迷你日志', 'Raft 日志不在屏幕上时，显示该节点最新的几个条目，填充含义相同。'],
+    miniLog: ['日志末尾', '最新几个条目的索引，填充含义与 Raft 日志相同。竖线之前是该节点已知提交的条目。'],
   },
   marks: {
     entry: ['日志条目', '携带条目的 AppendEntries，颜色与日志格子相同。'],
@@ -109,11 +109,14 @@ export const legend: typeof english = {
   logMarks: {
     term: ['任期与索引', '格内数字是条目的任期，索引标在每列上方。'],
     absent: ['没有条目', '该节点的日志还没到这个索引。'],
-    commitIndex: ['commit index', '竖线之前是该节点已知提交的条目，行末的数字是它的 commit index。'],
+    commitIndex: ['commit index', '竖线之前是该节点已知提交的条目，节点名旁的数字是它的 commit index。'],
     down: ['未运行', '灰色：条目还在磁盘上，但节点未运行，因此没有 commit index。'],
     nextIndex: ['nextIndex', 'Leader 下一条要发给该节点的日志。虚线表示被拒绝后的回跳。'],
     matchIndex: ['matchIndex', 'Leader 已确认该节点的日志到这里都与自己一致。两种标记可用日志上方的按钮打开。'],
-    conflict: ['冲突', '被划掉：这个条目或它之前的条目与已提交的条目冲突，因此不可能再提交。'],
+    conflict: [
+      '冲突',
+      '被划掉：这个条目或它之前的条目与已提交的条目冲突，因此不可能再提交。被丢弃后，它会留在行尾，直到你的下一次操作。',
+    ],
     compacted: ['已压缩', '斜线底纹：条目已丢弃，其结果保存在快照中。'],
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],
   },

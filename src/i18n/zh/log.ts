@@ -13,7 +13,7 @@ export const log: typeof english = {
   member: '节点',
   moreEntries: (more) => `还有 ${more} 条`,
   committedTo: (index) => `已提交到 ${index}`,
-  commitLabel: 'commit',
+  commitLabel: 'commit index',
   row: (name, role, commitIndex) =>
     commitIndex === undefined ? `${name}，${role}` : `${name}，${role}，commit index ${commitIndex}`,
   notes: { conflict: '冲突', notApplied: '未应用' },
@@ -24,6 +24,11 @@ export const log: typeof english = {
   latest: '最新',
   startUp: '启动',
   openStartUp: (end) => `展开 etcd 启动时写入的条目 1 到 ${end}`,
+  internal: '内部条目',
+  openInternal: (first, last) => `展开条目 ${first} 到 ${last}。它们是 etcd 的内部条目，不修改任何 key`,
+  discarded: '已丢弃',
+  describeDiscarded: (command, index, count) =>
+    count === 1 ? `已丢弃条目 ${index}：${command}` : `已丢弃 ${count} 个条目，其中条目 ${index} 是 ${command}`,
   lockSteps: {
     lock: { asked: '申请：', holding: '加锁：', waiting: '排队：', released: '解锁：' },
     election: { asked: '参选：', holding: '当选：', waiting: '排队：', released: '退选：' },
@@ -84,11 +89,11 @@ export const log: typeof english = {
   legend: {
     region: '图例',
     colour: '颜色表示任期',
-    shape: '形状表示角色',
     red: '红色表示故障',
     fill: '日志条目',
     memory: '仅在内存',
     disk: '已落盘',
     committed: '已提交',
+    settled: '运行中的节点均已应用',
   },
 };

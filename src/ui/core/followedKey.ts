@@ -1,7 +1,7 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
 
 import { useEffect } from 'react';
-import { type Frame, followedKey, hasPassed, isKeyKnown, keyInQuestion } from '../../view/index.ts';
+import { type Frame, followedKey, hasPassed, isKeyKnown, keyInQuestion, latestKeys, newestStore } from '../../view/index.ts';
 import { clusterKindOf, stopsOf } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import { useDisclosure } from './disclosureContext.tsx';
@@ -14,9 +14,9 @@ export function useFollowedKey(): string {
 }
 
 /**
- * The key whose value is shown below every member; '' if no member has it. A scenario with preset logs, like the Raft paper's
- * cluster, is about terms and indexes, so it shows no key until one is put. Up to a run's last stop it is the key of the newest
- * put, which the texts may name.
+ * The key whose value is shown below every member, or ''. If no member has the key in question, the latest other key takes its
+ * place. A scenario with preset logs, like the Raft paper's cluster, is about terms and indexes, so it shows no key until one is
+ * put. Up to a run's last stop it is the key of the newest put, which the texts may name.
  */
 export function useShownKey(): string {
   return useFrame(useShownKeySelector());
@@ -37,9 +37,12 @@ function useShownKeySelector(): (frame: Frame) => string {
   const isWithheld = !useDisclosure().outcomes;
   const exampleCalls = useExampleCalls();
   return (frame) => {
-    const asked = hasPassed(frame, lastStop + 1) ? keyInQuestion(frame, isWithheld, exampleCalls) : undefined;
+    const isAfterStops = hasPassed(frame, lastStop + 1);
+    const asked = isAfterStops ? keyInQuestion(frame, isWithheld, exampleCalls) : undefined;
     const key = asked ?? followedKey(frame) ?? storedKey;
-    return key !== '' && isKeyKnown(frame, key) ? key : '';
+    if (key === '' || isKeyKnown(frame, key)) return key;
+    const [latest = ''] = isAfterStops && !isWithheld ? latestKeys(newestStore(frame), 1) : [];
+    return latest !== '' && isKeyKnown(frame, latest) ? latest : '';
   };
 }
 

@@ -1,5 +1,6 @@
 /** Moves the selection and the focus between the Store, the log and a request. */
-import { isWorkloadCall, type RevisionOrigin } from '../../view/index.ts';
+import { utf8Encode } from '../../base/index.ts';
+import { appliedValue, isWorkloadCall, type RevisionOrigin, tablesOn } from '../../view/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { NO_STORE_CHOICES } from './arrangement/opened.ts';
 import { isReadOnly } from './stores/activity.ts';
@@ -20,6 +21,20 @@ export function showRevisionInStore({ arrangement, selection }: AppServices, rev
 export function showCallInStore({ arrangement }: AppServices, call: number): void {
   arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: { type: 'call', call } });
   arrangement.dispatch({ type: 'showRegion', region: 'store' });
+}
+
+export function showMemberInStore({ arrangement }: AppServices, member: number): void {
+  arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: undefined, storeMember: member, focusTarget: 'bar' });
+  arrangement.dispatch({ type: 'showRegion', region: 'store' });
+}
+
+/** Selects the version that the member has applied. If the trace has none, the chart only scrolls to the key. */
+export function showKeyInStore(app: AppServices, ordinal: number, key: string): void {
+  const frame = app.runs.getState().run.frame();
+  const member = frame.members[ordinal - 1];
+  const modRevision = member && tablesOn(frame, member).revisionAt.get(appliedValue(frame, member, key).index);
+  showMemberInStore(app, ordinal);
+  app.arrangement.dispatch({ type: 'set', selectedBar: { key: utf8Encode(key), modRevision: modRevision ?? 0 } });
 }
 
 /**

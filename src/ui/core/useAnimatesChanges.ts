@@ -1,4 +1,5 @@
 /** Decides whether a change of the frame is animated, or shown in its end state at once. */
+import { useEffect, useMemo, useRef } from 'react';
 import { hasBusyClients } from '../../view/index.ts';
 import type { RunState } from '../../workers/index.ts';
 import { useFrame, useMedia, useRunState } from './hooks.ts';
@@ -22,6 +23,17 @@ export function useAnimatesChanges(): boolean {
   const isSlow = useRunState(isMovingSlowly);
   const isBusy = useFrame(hasBusyClients);
   return isSlow && !isBusy && !isReduced;
+}
+
+/** Whether `animates` was true when the value last changed. It is false for the first value. */
+export function useIsChangeAnimated(value: number, animates: boolean): boolean {
+  const previous = useRef(value);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a change of the value starts or ends an animation
+  const isAnimated = useMemo(() => animates && previous.current !== value, [value]);
+  useEffect(() => {
+    previous.current = value;
+  }, [value]);
+  return isAnimated;
 }
 
 function isMovingSlowly({ hasJumped, playing, speed, isScriptSpedUp }: RunState): boolean {

@@ -18,7 +18,7 @@ import {
   TimerRow,
 } from '../../sim/index.ts';
 import type { ConfigFrame, MemberFrame, PeerProgress, PeerProgressState, Role, Vote } from '../frame/frame.ts';
-import { extendCommitted, logEnd } from '../frame/lookup.ts';
+import { extendCommitted, logEnd, logTerm } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import { linkCalls } from './calls.ts';
@@ -95,6 +95,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
     case ROW_KIND.truncate:
       if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
       member.truncation = { at: row.time, index: row.index, term: chunkAt(member.log, row.index) ?? 0 };
+      noteDiscarded(member, row.index, row.time);
       chunkTruncate(member.log, row.index);
       member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       break;
@@ -121,6 +122,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     }
     case ROW_KIND.snapshot:
+      if (isCurrent && !isReadBack(row)) noteDiscarded(member, firstConflict(fold, member), row.time);
       member.log = createChunks<number>(row.index);
       chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
       member.firstIndex = row.index + 1;
@@ -148,6 +150,26 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
     stopMember(fold, member, member.since, 'stopped');
     if (member.isWiped) wipeMember(member);
   }
+}
+
+/** The most entries of one discard that are remembered. */
+const MAX_DISCARDED = 8;
+
+/** Call it before the entries from `first` on are removed. */
+function noteDiscarded(member: FoldedMember, first: number, at: number): void {
+  const last = logEnd(member.log);
+  if (first > last) return;
+  const entries: { term: number; index: number }[] = [];
+  for (let index = Math.max(first, last - MAX_DISCARDED + 1); index <= last; index++)
+    entries.push({ term: logTerm(member.log, index), index });
+  member.discarded = { at, count: last - first + 1, entries };
+}
+
+/** The first index at which the member's entry is not the committed one, or else the index after its log. */
+function firstConflict({ committed }: Fold, { log, commitIndex }: FoldedMember): number {
+  let index = commitIndex + 1;
+  while (index <= logEnd(log) && logTerm(log, index) === logTerm(committed, index)) index++;
+  return index;
 }
 
 function termAgeAtStop({ faults }: Fold, { termIncreasedAt, since }: FoldedMember, row: Row): number | undefined {

@@ -49,6 +49,7 @@ export interface FoldedMember {
   lostVotes?: MemberFrame['lostVotes'];
   deposedAt?: number;
   truncation?: MemberFrame['truncation'];
+  discarded?: MemberFrame['discarded'];
   /** The votes that it has rejected, while the responses wait for an fsync. Oldest first. */
   unsentRefusals?: readonly { readonly candidate: number; readonly refusal: Refusal }[] | undefined;
   /** The latest term that this process has won, and its log at that time. */

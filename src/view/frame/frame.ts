@@ -126,6 +126,10 @@ export interface MemberFrame {
   readonly lostVotes?: readonly LostVote[] | undefined;
   /** When a leader last overwrote its entries, and from which index. */
   readonly truncation?: { readonly at: number; readonly index: number; readonly term: number } | undefined;
+  /** When a conflict or a snapshot last removed uncommitted entries from its log: their number, and the last few of them. */
+  readonly discarded?:
+    | { readonly at: number; readonly count: number; readonly entries: readonly Pick<EntryText, 'term' | 'index'>[] }
+    | undefined;
   /** When a later term last ended its leadership. */
   readonly deposedAt?: number | undefined;
   /** Leaders: the replication progress of each peer, by ordinal - 1 (undefined for itself). Empty otherwise. */

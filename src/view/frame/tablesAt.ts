@@ -11,7 +11,7 @@ export function tablesAt({ switches, roots }: Histories, member: number, time: n
 }
 
 /** The tables of a member's own store. */
-export function tablesOn(frame: Frame, { ordinal }: MemberFrame): Pick<Frame, 'changes' | 'revisionAt'> {
+export function tablesOn(frame: Frame, { ordinal }: MemberFrame): Pick<Frame, 'changes' | 'changesAt' | 'revisionAt'> {
   const { tables } = frame.callIndex;
   return tables.switches.length === 0 ? frame : tablesAt(tables, ordinal, frame.time);
 }

@@ -14,6 +14,7 @@ import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
 import { tablesOn, textsOn } from '../frame/tablesAt.ts';
 import { catchUp } from './catchUp.ts';
+import { type DiscardedEntries, discardedEntries } from './discardedEntries.ts';
 import { committedTerm, isDoomedOn } from './entryFate.ts';
 import { lockStatusOf } from './lockStatus.ts';
 
@@ -69,6 +70,7 @@ export interface LogRow {
   readonly leaderMark: LeaderMarkStyle;
   readonly membership: MembershipStatus;
   readonly catchingUp: 'snapshot' | 'log' | undefined;
+  readonly discarded: DiscardedEntries | undefined;
   /** One per column, ascending. */
   readonly cells: readonly LogCell[];
 }
@@ -171,6 +173,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     leaderMark: leaderMarkOf(frame, member),
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
+    discarded: discardedEntries(frame, member),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted, settled)),
   });
 
@@ -264,7 +267,7 @@ export function isCompacted(member: MemberFrame, index: number): boolean {
   return index >= 1 && index < member.firstIndex;
 }
 
-function isPartlySplit(frame: Frame): boolean {
+export function isPartlySplit(frame: Frame): boolean {
   const sends = (from: Island, to: Island): boolean => from.members.some((a) => to.members.some((b) => !isCut(frame, a, b)));
   return frame.islands.some((from) => frame.islands.some((to) => from !== to && sends(from, to)));
 }
@@ -274,7 +277,7 @@ interface MemberGroup extends Omit<LogGroup, 'rows'> {
 }
 
 /** Groups members by island. A stopped member goes with the island to which it has the most intact links. */
-function groupMembers(frame: Frame): readonly MemberGroup[] {
+export function groupMembers(frame: Frame): readonly MemberGroup[] {
   const members = frame.members.filter(isPresent);
   if (frame.islands.length < 2) return [{ label: '', hasQuorum: frame.islands[0]?.hasQuorum ?? false, members }];
   const islandLabelOf = (member: MemberFrame): string => {

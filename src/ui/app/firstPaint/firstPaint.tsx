@@ -17,7 +17,7 @@ import phoneBars from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
 import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
 import { crownBand } from '../../regions/stage/geometry/memberBounds.ts';
-import { fitRing } from '../../regions/stage/geometry/ring.ts';
+import { fitRing, fitsMiniLogs } from '../../regions/stage/geometry/ring.ts';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/links/LinkLine.tsx';
 import link from '../../regions/stage/links/PeerLink.module.css';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
@@ -93,7 +93,8 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
   const ordinals = members.map(({ ordinal }) => ordinal);
   // The positions do not depend on the font.
-  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56, { hasMiniLogs: isPhone });
+  const base = tokens.px('--member-radius') || 56;
+  const layout = fitRing(ordinals, box, base, { hasMiniLogs: fitsMiniLogs(ordinals, box, base) });
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 

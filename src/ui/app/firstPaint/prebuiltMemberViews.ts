@@ -15,5 +15,5 @@ function viewsOf(time: number): readonly MemberView[] {
   const names = Array.from({ length: DEFAULT_RUN.members }, (_, i) => `n${i + 1}`);
   const frameBuilder = createFrameBuilder(recording, names);
   const frame: Frame = time === 0 ? frameBuilder.frame : project(frameBuilder, time);
-  return frame.members.map((member) => memberView(frame, member, { key: '', window: [], shaded: false, roleText: () => '' }));
+  return frame.members.map((member) => memberView(frame, member, { key: '', miniCells: 0, shaded: false, roleText: () => '' }));
 }

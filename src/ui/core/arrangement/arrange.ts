@@ -49,6 +49,10 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly labelsMessages: boolean;
   /** The list of changes takes the place of the quorum card. Stops, notes and challenges keep the picture that their author saw. */
   readonly hasChanges: boolean;
+  /** No stop, challenge or row of the companion has chosen the picture. */
+  readonly isFreePlay: boolean;
+  /** The table of data stands below the log. */
+  readonly hasData: boolean;
   /** The console has a place of its own, and cannot be collapsed. */
   readonly isConsoleFixed: boolean;
   readonly desktop: DesktopLayout;
@@ -91,8 +95,9 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const isEmpty = { console: !opened.isConsoleOpen, panel: panels.length === 0 };
   const isStale = (opened.maximized === 'console' || opened.maximized === 'panel') && isEmpty[opened.maximized];
   const maximized = isPhone || isStale ? undefined : opened.maximized;
-  const isAuthored = (stopParts ?? simpleParts) !== undefined || surroundings.notes.length > 0 || surroundings.text === 'editor';
-  const hasChanges = !isAuthored && subject?.region !== 'quorumCard' && !requests.some(({ keepsCard }) => keepsCard);
+  const isFreePlay = (stopParts ?? simpleParts) === undefined && !requests.some(({ keepsCard }) => keepsCard);
+  const hasNote = surroundings.notes.length > 0 || surroundings.text === 'editor';
+  const hasChanges = isFreePlay && !hasNote && subject?.region !== 'quorumCard';
   const desktop = chooseLayout({
     hasQuestion: opened.selected?.type === 'question',
     ...surroundings,
@@ -136,6 +141,8 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     isStop: stopParts !== undefined,
     labelsMessages: labelsMessages(picture),
     hasChanges,
+    isFreePlay,
+    hasData: (hasChanges && disclosure.outcomes) || subject?.needsData === true,
     isConsoleFixed,
     desktop,
     inlineView,

@@ -40,6 +40,10 @@ export interface DesktopLayout {
   readonly isLogBelowStage: boolean;
   /** The Store has this height while it stands below the cluster, px. */
   readonly storeHeight: number | undefined;
+  /** The number of keys for which the table of data gets room. With 0, it shows only below a maximized log. */
+  readonly dataRows: number;
+  /** The legend has room between the log and that table. */
+  readonly hasLegendAboveData: boolean;
 }
 
 export function isStoreColumn(column: DesktopLayout['column']): boolean {
@@ -121,7 +125,19 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     hasTwoActionRows,
     isLogBelowStage,
     storeHeight,
+    dataRows: dataRowsOf(input),
+    hasLegendAboveData: height >= TALL_HEIGHT && !input.isPresentationMode,
   };
+}
+
+/** The lowest window in which five members have a table of two keys, and the height that each further key or member needs; px. */
+const DATA_HEIGHTS = { least: 540, leastInPresentation: 620, perKey: 90, perMember: 26 };
+const MAX_DATA_ROWS = 12;
+
+function dataRowsOf({ height, isPresentationMode, memberCount }: LayoutInput): number {
+  const { least, leastInPresentation, perKey, perMember } = DATA_HEIGHTS;
+  const spare = height - (isPresentationMode ? leastInPresentation : least) - (memberCount - 5) * perMember;
+  return spare < 0 ? 0 : Math.min(MAX_DATA_ROWS, 2 + Math.floor(spare / perKey));
 }
 
 /** The Store has a header, px. Its chart needs room for the ruler, a prefix and a request, and for each line, em. */

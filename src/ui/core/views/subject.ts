@@ -12,6 +12,8 @@ export interface Subject {
   readonly member: number | undefined;
   /** The text also speaks of the Raft log, so a panel must not take its place. */
   readonly needsLog: boolean;
+  /** The text speaks of every member's data, so the table stands below the log. */
+  readonly needsData?: boolean;
   /** The view to open, with the member and the item to select in it. */
   readonly show: ShownView | undefined;
 }

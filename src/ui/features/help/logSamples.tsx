@@ -1,22 +1,11 @@
 /** The legend's samples of the log, drawn with the log's own cells and commit marker. */
 import { CommitMarker } from '../../regions/log/CommitMarker.tsx';
 import { ProgressIcon } from '../../regions/log/icons.tsx';
-import { type CellLook, CellSample } from '../../regions/log/LogCell.tsx';
+import { type CellLook, CellSample, PLAIN_CELL } from '../../regions/log/LogCell.tsx';
 import styles from './LegendSections.module.css';
 import { TERM } from './stageSamples.tsx';
 
-const ENTRY: CellLook = {
-  term: TERM,
-  fill: 'disk',
-  kind: 'put',
-  key: 'key',
-  value: '',
-  call: 0,
-  replacedBy: 0,
-  isDoomed: false,
-  isSettled: false,
-  compacted: 'no',
-};
+const ENTRY: CellLook = { ...PLAIN_CELL, term: TERM, key: 'key' };
 const NO_ENTRY = { term: 0, fill: undefined } as const;
 
 /** A cell with a key. */

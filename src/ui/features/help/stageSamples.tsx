@@ -30,7 +30,7 @@ import { CatchUpBadge, MachineBadge, PausedBadge, SiteBadge } from '../../region
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
-import { ValueBox } from '../../regions/stage/members/MemberValue.tsx';
+import { fitValue, ValueBox } from '../../regions/stage/members/MemberValue.tsx';
 import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
 import wallStyles from '../../regions/stage/walls/Walls.module.css';
 import { CanvasSample } from './CanvasSample.tsx';
@@ -105,17 +105,20 @@ function ArcsSample({ isLeader }: { readonly isLeader: boolean }) {
 
 function ValueSample({ isOld }: { readonly isOld: boolean }) {
   const view = { followedKey: 'x', value: '1', isValueOld: isOld, pendingValue: isOld ? undefined : '2' };
-  return (
-    <Drawing>
-      <ValueBox view={view} layout={{ ...LAYOUT, fontSize: 12 }} top={-9} />
-    </Drawing>
-  );
+  const layout = { ...LAYOUT, fontSize: 12 };
+  const value = fitValue(view, useMessages().stage, layout);
+  return <Drawing>{value && <ValueBox value={value} layout={layout} top={-9} />}</Drawing>;
 }
 
 const LEADER = { role: 'leader', leaderMark: 'current' } as const;
 const PRE_CANDIDATE = { role: 'preCandidate', votes: ['granted', 'granted', 'waiting'] } as const;
 const CANDIDATE = { role: 'candidate', votes: ['granted', 'waiting', 'refused', 'unreachable'] } as const;
-const MINI_FILLS = ['applied', 'applied', 'applied', 'committed', 'disk', 'memory'] as const;
+const MINI_CELLS = (['applied', 'disk', 'memory'] as const).map((fill, at) => ({
+  index: 7 + at,
+  term: TERM,
+  fill,
+  isDoomed: false,
+}));
 
 export const MEMBER_SAMPLES = {
   leader: <MemberSample {...LEADER} />,
@@ -185,8 +188,12 @@ export const MEMBER_SAMPLES = {
   pendingValue: <ValueSample isOld={false} />,
   miniLog: (
     <Drawing>
-      <g className={memberStyles.member} transform="translate(-36 -4) scale(0.65)">
-        <MiniLog cells={MINI_FILLS.map((fill) => ({ index: 0, term: TERM, fill }))} />
+      <g className={memberStyles.member} transform="translate(0 -12)">
+        <MiniLog
+          log={{ cells: MINI_CELLS, commitIndex: 7, committedCells: 1 }}
+          sizes={{ ...LAYOUT, hasMiniLog: true }}
+          width={72}
+        />
       </g>
     </Drawing>
   ),

@@ -6,26 +6,30 @@ import { GAP, labelStep } from './layout.ts';
 import type { MemberRowProps } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 
-export function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'layout' | 'keyOffset' | 'isStreaming'>) {
+type AxisProps = Pick<MemberRowProps, 'layout' | 'hasCommitIndexes' | 'keyOffset' | 'isStreaming'>;
+
+export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming }: AxisProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const marks = useMarks(() => layout.columns.map((_, at) => `entry ${layout.first + at}` as const));
   return (
     <thead>
       <tr className={styles.axis}>
-        <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
+        <th scope="col" colSpan={2} className={styles.corner} style={{ width: layout.cellsAt }}>
           <span className="visually-hidden">{messages.log.member}</span>
-          <span aria-hidden="true">{drawn.notes && messages.log.indexLabel}</span>
+          {hasCommitIndexes ? messages.log.commitLabel : <span aria-hidden="true">{drawn.notes && messages.log.indexLabel}</span>}
         </th>
         {layout.columns.map((column, at) => {
           const index = layout.first + at;
-          const label = column.isStartUp ? `1–${index}` : index % labelStep(layout, column) === 0 && index;
+          if (column.isFolded) return undefined;
+          const isFold = column.foldsFrom !== undefined;
+          const label = isFold ? foldLabel(column.foldsFrom, index) : index % labelStep(layout, column) === 0 && index;
           return (
             <th
               key={index - keyOffset}
               scope="col"
               aria-colindex={isStreaming ? undefined : index}
-              aria-label={isStreaming || column.isStartUp ? undefined : messages.log.index(index)}
+              aria-label={isStreaming || isFold ? undefined : messages.log.index(index)}
               className={styles.index}
               style={{ width: column.width - GAP }}
             >
@@ -33,10 +37,20 @@ export function Axis({ layout, keyOffset, isStreaming }: Pick<MemberRowProps, 'l
             </th>
           );
         })}
-        <th scope="col" className={styles.commit}>
-          {drawn.commit && drawn.notes && messages.log.commitLabel}
-        </th>
+        {layout.discarded && (
+          <th scope="col" className={styles.discarded} style={{ width: layout.discarded.width - GAP }}>
+            {messages.log.discarded}
+          </th>
+        )}
       </tr>
     </thead>
   );
+}
+
+/** The column has room for this many characters. */
+const FOLD_LABEL_CHARS = 7;
+
+function foldLabel(first: number, last: number): string {
+  const whole = `${first}–${last}`;
+  return whole.length <= FOLD_LABEL_CHARS ? whole : `…${last}`;
 }

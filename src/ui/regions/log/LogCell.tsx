@@ -24,6 +24,20 @@ const LEAVE_TRANSITION = { duration: 0.3 };
 /** The fields that decide how a cell looks. */
 export type CellLook = Omit<Cell, 'index' | 'revision' | 'snapshot'>;
 
+/** A sample of a cell overrides these fields. */
+export const PLAIN_CELL: CellLook = {
+  term: 1,
+  fill: 'disk',
+  kind: 'put',
+  key: '',
+  value: '',
+  call: 0,
+  replacedBy: 0,
+  isDoomed: false,
+  isSettled: false,
+  compacted: 'no',
+};
+
 interface LogCellProps {
   readonly column: LogColumn;
   readonly cell: Cell;
@@ -48,7 +62,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming } = props;
   const drawn = useDrawn();
   const messages = useMessages();
-  const foldsEntries = column.isStartUp === true && (cell.term !== 0 || cell.compacted !== 'no');
+  const foldsEntries = column.foldsFrom !== undefined && (cell.term !== 0 || cell.compacted !== 'no');
   const tabIndex = tabbable ? 0 : -1;
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
@@ -70,9 +84,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       {...lookAttributes(cell, column.chars)}
     >
       {foldsEntries ? (
-        <button type="button" className={styles.startUp} tabIndex={tabIndex} title={messages.log.openStartUp(cell.index)}>
-          {messages.log.startUp}
-        </button>
+        <FoldButton first={column.foldsFrom ?? 1} last={cell.index} tabIndex={tabIndex} />
       ) : (
         <CellContent
           key={cell.term}
@@ -86,6 +98,17 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
     </td>
   );
 }, rendersSame);
+
+function FoldButton({ first, last, tabIndex }: Readonly<Record<'first' | 'last' | 'tabIndex', number>>) {
+  const { log } = useMessages();
+  const isStartUp = first === 1;
+  const title = isStartUp ? log.openStartUp(last) : log.openInternal(first, last);
+  return (
+    <button type="button" className={styles.fold} tabIndex={tabIndex} title={title}>
+      {isStartUp ? log.startUp : log.internal}
+    </button>
+  );
+}
 
 /** A streaming cell without text shows nothing of its entry but the look, which the next entry mostly shares. */
 function rendersSame({ cell: a, ...propsA }: LogCellProps, { cell: b, ...propsB }: LogCellProps): boolean {
@@ -138,22 +161,7 @@ export function EntryBadge({
   readonly entryKey: string;
   readonly fill: NonNullable<Cell['fill']>;
 }) {
-  return (
-    <CellSample
-      cell={{
-        term,
-        kind,
-        key: entryKey,
-        value: '',
-        call: 0,
-        fill,
-        replacedBy: 0,
-        isDoomed: false,
-        isSettled: false,
-        compacted: 'no',
-      }}
-    />
-  );
+  return <CellSample cell={{ ...PLAIN_CELL, term, kind, key: entryKey, fill }} />;
 }
 
 function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: CellLook, chars: number) {

@@ -1,6 +1,7 @@
-/** One member's row of the replicated log: its name, its role, its cells and its commit index. */
+/** One member's row of the replicated log: its name, its role, its commit index and its cells. */
 import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
+import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSelection } from '../../core/hooks.ts';
 import type { TargetId } from '../../core/stores/mentions.ts';
@@ -8,6 +9,7 @@ import type { Selectable } from '../../core/stores/selection.ts';
 import { useMarks, useMention, useNamed } from '../../core/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommitMarker } from './CommitMarker.tsx';
+import { DiscardedCell } from './DiscardedCell.tsx';
 import type { CellPosition } from './gridNavigation.ts';
 import { type Highlight, isHighlighted } from './highlight.ts';
 import { LeaderIcon, LearnerIcon } from './icons.tsx';
@@ -18,6 +20,7 @@ import { commitX, useRowMotion } from './rowMotion.ts';
 
 export function MemberRow(props: MemberRowProps) {
   const { row, layout, walled, phone, tabbable, highlighted, selected, markers, animates, keyOffset, isStreaming } = props;
+  const { hasCommitIndexes } = props;
   const messages = useMessages();
   const { selection } = useApp();
   const isThisMember = (item: Selectable | undefined) => item?.type === 'member' && item.member === row.member;
@@ -49,7 +52,7 @@ export function MemberRow(props: MemberRowProps) {
       data-walled={walled || undefined}
       data-related={isMemberHighlighted || undefined}
     >
-      <th scope="row" className={styles.label} style={{ width: layout.cellsAt }}>
+      <th scope="row" className={styles.label} style={{ width: layout.cellsAt - layout.commitWidth }}>
         <button
           type="button"
           className={styles.name}
@@ -69,8 +72,18 @@ export function MemberRow(props: MemberRowProps) {
         </button>
         {markers}
       </th>
+      <td className={styles.commit} style={{ width: layout.commitWidth }} data-commit>
+        {row.commitIndex === undefined && row.membership !== 'joining' && messages.log.roles.stopped}
+        {row.commitIndex !== undefined && hasCommitIndexes && (
+          <b className={styles.commitIndex}>
+            {row.commitIndex}
+            <ChangeMark value={row.commitIndex} animates={animates} />
+          </b>
+        )}
+        {markerX !== undefined && <CommitMarker key={motion.glide && row.commitIndex} x={markerX} glide={motion.glide} />}
+      </td>
       {layout.columns.map((column, at) => {
-        const cell = row.cells[at];
+        const cell = column.isFolded ? undefined : row.cells[at];
         return (
           cell && (
             <LogCell
@@ -81,7 +94,7 @@ export function MemberRow(props: MemberRowProps) {
               name={row.name}
               column={column}
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
-              highlighted={isHighlighted(highlighted, cell, column.isStartUp)}
+              highlighted={isHighlighted(highlighted, cell, column.foldsFrom)}
               mark={markedCells[at] ? markAt(at) : undefined}
               followsMark={markedCells[at] && markedCells[at - 1]}
               selected={isSelected(selected, cell)}
@@ -90,12 +103,7 @@ export function MemberRow(props: MemberRowProps) {
           )
         );
       })}
-      <td className={styles.commit} data-commit>
-        {row.commitIndex === undefined
-          ? row.membership !== 'joining' && messages.log.roles.stopped
-          : drawn.commit && drawn.notes && row.commitIndex}
-        {markerX !== undefined && <CommitMarker key={motion.glide && row.commitIndex} x={markerX} glide={motion.glide} />}
-      </td>
+      {layout.discarded && row.discarded && <DiscardedCell discarded={row.discarded} column={layout.discarded} />}
     </tr>
   );
 }
@@ -106,6 +114,7 @@ export interface MemberRowProps {
   /** A partition separates it from the row above. */
   readonly walled: boolean;
   readonly phone: boolean;
+  readonly hasCommitIndexes: boolean;
   readonly animates: boolean;
   /** See `useKeyOffset`. */
   readonly keyOffset: number;

@@ -35,7 +35,7 @@ import { isSimplified } from '../../core/views/drawnParts.ts';
 import { Axis } from './Axis.tsx';
 import { BackToStore } from './BackToStore.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
-import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
+import { activeCell, type CellPosition, moveCell, skipFolded } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
 import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
@@ -57,9 +57,11 @@ interface ReplicatedLogProps {
    * and `bare` is that without the header.
    */
   readonly form?: 'compact' | 'belowStage' | 'touch' | 'bare' | undefined;
+  /** No text speaks of single entries. It folds internal ones, marks discarded ones, and has the commit indexes in Simple too. */
+  readonly isFreePlay?: boolean;
 }
 
-export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLogProps) {
+export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = false }: ReplicatedLogProps) {
   const messages = useMessages();
   const { arrangement, selection, inspect, pageState } = useApp();
   const hasInspector = useHasInspector();
@@ -81,7 +83,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
   );
   const marked = useFrame((frame) => markedLeaderOf(frame)?.ordinal ?? 0);
   const offersProgress = useOffersProgress(showsProgress);
-  const isOpen = scroll?.opensStartUp === true;
+  const isOpen = scroll?.opensFolds === true;
   const mayFold = range === undefined && form !== 'belowStage' && form !== 'bare' && !isZoomed && !showsProgress && !isOpen;
   const { layout, grid, scale, end, folded, hidesRelevant, runs, isBusy } = useLogLayout(body, {
     phone,
@@ -89,7 +91,9 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
     scroll,
     isZoomed,
     isEnlarged,
-    foldsBefore: mayFold ? (selected?.index ?? Number.POSITIVE_INFINITY) : 0,
+    isFreePlay,
+    mayFold,
+    selectedIndex: selected?.index ?? 0,
     markedLeaderOf,
   });
   const columns = layout.columns.length;
@@ -104,7 +108,10 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
   const overflows = end - Math.max(0, folded - 1) > columns;
   const hasScrollbar = range === undefined && (isOpen || (overflows && (hidesRelevant || isZoomed || scroll !== undefined)));
   const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
-  const tabbable = activeCell(active, rows, grid);
+  const activeInGrid = activeCell(active, rows, grid);
+  const tabbable = activeInGrid && skipFolded(activeInGrid, layout);
+  const foldsFromAt = (index: number) => layout.columns[index - layout.first]?.foldsFrom;
+  const hasCommitIndexes = drawn.commit === true && (drawn.notes === true || isFreePlay);
   const isScrubbing = useIsScrubbing();
   // A user who works with the cells needs each to keep its entry.
   const isStreaming = (isScrubbing && overflows) || (isBusy && active === undefined && tip === undefined);
@@ -165,15 +172,16 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
   const cellOf = (target: EventTarget) => {
     const element = target instanceof Element ? target.closest('td[data-member]') : null;
     if (!(element instanceof HTMLTableCellElement)) return undefined;
-    const column = [...(element.parentElement?.querySelectorAll('td') ?? [])].indexOf(element);
-    const position = { member: Number(element.dataset.member), index: grid.first + column };
+    const column = [...(element.parentElement?.querySelectorAll('td[data-member]') ?? [])].indexOf(element);
+    const indexes = layout.columns.flatMap(({ isFolded }, at) => (isFolded ? [] : layout.first + at));
+    const position = { member: Number(element.dataset.member), index: indexes[column] ?? layout.last };
     // A compacted cell stands for the committed entry at its index.
     const term =
       element.dataset.compacted === undefined
         ? Number(element.dataset.term ?? 0)
         : committedTerm(run.publishedFrame(), position.index);
     const entry = { type: 'entry', term, index: position.index } as const;
-    return { element, position, selectable: term === 0 || position.index === folded ? undefined : entry };
+    return { element, position, selectable: term === 0 || foldsFromAt(position.index) !== undefined ? undefined : entry };
   };
 
   const onPointerMove = (event: PointerEvent) => {
@@ -202,10 +210,11 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
 
   const choose = (target: EventTarget) => {
     const found = cellOf(target);
-    if (found?.position.index === folded) {
+    const foldsFrom = found && foldsFromAt(found.position.index);
+    if (found !== undefined && foldsFrom !== undefined) {
       wantsFocus.current = true;
-      setActive({ ...found.position, index: 1 });
-      setScroll({ edge: 'first', index: 1, opensStartUp: true });
+      setActive({ ...found.position, index: foldsFrom });
+      setScroll({ edge: 'first', index: foldsFrom, opensFolds: true });
     }
     if (found?.selectable === undefined) return;
     const { selected: now, select } = selection.getState();
@@ -222,8 +231,9 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
       return;
     }
     if (tabbable === undefined) return;
-    const to = moveCell(event.key, tabbable, rows, { first: Math.max(1, folded), last: end }, columns);
-    if (to === undefined) return;
+    const moved = moveCell(event.key, tabbable, rows, { first: Math.max(1, folded), last: end }, columns);
+    if (moved === undefined) return;
+    const to = skipFolded(moved, layout, moved.index < tabbable.index ? -1 : 1);
     event.preventDefault();
     wantsFocus.current = true;
     setActive(to);
@@ -309,7 +319,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
             if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
-          <Axis layout={layout} keyOffset={keyOffset} isStreaming={isStreaming} />
+          <Axis layout={layout} hasCommitIndexes={hasCommitIndexes} keyOffset={keyOffset} isStreaming={isStreaming} />
           <DrawnContext value={drawnInRows}>
             {grid.groups.map((group, at) => (
               <tbody
@@ -325,6 +335,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
                     layout={layout}
                     walled={at > 0 && position === 0}
                     phone={phone}
+                    hasCommitIndexes={hasCommitIndexes}
                     animates={animates}
                     keyOffset={keyOffset}
                     isStreaming={isStreaming}
@@ -345,7 +356,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form }: ReplicatedLog
       </div>
       {range === undefined && selected !== undefined && <BackToStore term={selected.term} index={selected.index} />}
       {showsProgress && <ProgressCaption leader={marked} selected={selectedMember} />}
-      {tip !== undefined && tip.index !== folded && !isSimplified(drawn) && <CellTooltip tip={tip} rows={rows} />}
+      {tip !== undefined && foldsFromAt(tip.index) === undefined && !isSimplified(drawn) && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );
 }

@@ -1,5 +1,6 @@
 /** Keyboard navigation in the log's grid: which cell is the tab stop, and where each key moves it. */
 import type { IndexRange, LogGrid, LogRow } from '../../../view/index.ts';
+import type { LogLayout } from './layout.ts';
 
 export interface CellPosition {
   /** Ordinal. */
@@ -47,4 +48,11 @@ export function moveCell(
     default:
       return undefined;
   }
+}
+
+/** A folded index has no cell. A move to the left passes over its run, and any other ends on the run's cell. */
+export function skipFolded(to: CellPosition, { first, columns }: LogLayout, direction: 1 | -1 = 1): CellPosition {
+  let { index } = to;
+  while (columns[index - first]?.isFolded) index += direction;
+  return { ...to, index };
 }

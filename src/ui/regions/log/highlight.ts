@@ -58,10 +58,11 @@ export function highlightFor(frame: Frame, item: Selectable | undefined): Highli
 export function isHighlighted(
   highlight: Highlight,
   cell: { readonly term: number; readonly index: number; readonly call: number },
-  isStartUp = false,
+  foldsFrom?: number,
 ): boolean {
   if (cell.term === 0) return false;
-  if (isStartUp) return highlight.entries.some((id) => Number(id.split('/')[1]) <= cell.index);
+  if (foldsFrom !== undefined)
+    return highlight.entries.map((id) => Number(id.split('/')[1])).some((index) => index >= foldsFrom && index <= cell.index);
   return highlight.calls.includes(cell.call) || highlight.entries.includes(`${cell.term}/${cell.index}`);
 }
 

@@ -1,6 +1,7 @@
 /** Sizes the log's columns by importance: the entries that the headline names and the writes that matter show their commands. */
 import type { Messages } from '../../../i18n/index.ts';
 import {
+  discardedEntries,
   type EntryText,
   entriesAt,
   type Frame,
@@ -15,8 +16,8 @@ import { cellText, isPlaceholder, isWrite } from './cellText.ts';
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
 export const ROW_LABEL = 3.5;
 export const ROW_LABEL_WITH_ROLE = 4.75;
-/** Width of the column of commit indexes, em. */
-export const COMMIT_COLUMN = 3.6;
+/** Width of the column of commit indexes, with room for three digits; em. */
+const COMMIT_COLUMN = 3.6;
 /** Width of a monospaced character, em. */
 const CHAR = 0.6;
 /** px between cells. */
@@ -28,15 +29,18 @@ const BORDERS = 2;
 const INSET = 11;
 /** The extra width of a column without text if the row has room, em. */
 const PADDING = 0.7;
-/** Width of the column of the start-up entries, em. */
-const START_UP_COLUMN = 4.75;
+/** Width of a column of folded entries, em. */
+const FOLD_COLUMN = 4.75;
+/** The space before the column of discarded entries, and for the count of further ones; em. */
+const DISCARDED_MARGIN = 0.75;
+const DISCARDED_COUNT = 2.2;
 /** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
 const MIN_CHARS = 5;
 const FAIR_CHARS = 13;
 const MAX_CHARS = 26;
 /** Characters from which a cell has room for a word such as "conflict" beside its term. */
 export const NOTE_CHARS = 10;
-/** A no-op is named while it is one of this many newest entries. */
+/** A no-op is named while it is one of this many newest entries, apart from folded ones. */
 const RECENT_ENTRIES = 3;
 /** The most columns that are widened at the expense of the range. */
 const MAX_IMPORTANT = 4;
@@ -68,8 +72,13 @@ interface LogRequest {
   readonly namesAnyKind?: boolean;
   /** Whether the other entries that no client wrote are named too, in the room that is left. */
   readonly namesInternal?: boolean;
-  /** Whether the last column (a commit index, or "crashed") and the note on a conflict get room. */
+  /** Whether the note on a conflict gets room. */
   readonly hasNotes?: boolean;
+  /** Whether the commit index, or "down", gets room beside the name. */
+  readonly hasCommitColumn?: boolean;
+  readonly hasDiscarded?: boolean;
+  /** Each of these runs of internal entries is one column. */
+  readonly runs?: readonly IndexRange[];
   /** The column of this index also stands for all before it, which start-up wrote; 0 = none does. */
   readonly startUp?: number;
 }
@@ -79,10 +88,15 @@ export interface LogColumn {
   readonly width: number;
   /** Characters in a cell's line of text; 0 = it has none. */
   readonly chars: number;
-  readonly isStartUp?: boolean;
+  /** It also stands for the entries from this index on. They are those of start-up if that is 1. */
+  readonly foldsFrom?: number;
+  /** A later column stands for it, so it has no width and no cells. */
+  readonly isFolded?: boolean;
   /** The headline names its entry, so it has a text even where the picture leaves out those of internal entries. */
   readonly isNamed?: boolean;
 }
+
+export type DiscardedColumn = Pick<LogColumn, 'width' | 'chars'>;
 
 export interface LogLayout extends IndexRange {
   readonly columns: readonly LogColumn[];
@@ -90,6 +104,10 @@ export interface LogLayout extends IndexRange {
   readonly font: number;
   /** Left edge of the first column, px from the row's own left edge. */
   readonly cellsAt: number;
+  /** The part of that distance which the commit index takes, px. */
+  readonly commitWidth: number;
+  /** It follows the last column. Undefined: no member has just discarded an entry. */
+  readonly discarded?: DiscardedColumn | undefined;
 }
 
 /** The characters of the wide columns, by index. */
@@ -103,6 +121,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
   const { mode = 'auto', namesNoop = true, namesAnyKind = true, namesInternal = false, hasNotes = true, startUp = 0 } = request;
+  const { hasCommitColumn = true, hasDiscarded = false, runs = [] } = request;
   const range = { ...request.range, first: Math.max(startUp, request.range.first) };
   const windowOf = (columns: number): IndexRange => {
     const window = request.windowOf(columns);
@@ -110,7 +129,13 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   };
   const { font } = box;
   const term = highestTerm(frame);
-  const room = box.width - (box.label + (hasNotes ? COMMIT_COLUMN : 0)) * font;
+  const commitWidth = hasCommitColumn ? commitColumnWidth(frame, font) : 0;
+  const cellsAt = box.label * font + commitWidth;
+  const discarded = hasDiscarded ? discardedColumn(frame, messages, font, term) : undefined;
+  const room = box.width - cellsAt - (discarded?.width ?? 0);
+  const folds = startUp > 0 ? [{ first: 1, last: startUp }, ...runs] : runs;
+  const foldAt = (index: number) => folds.find((fold) => covers(fold, { first: index, last: index }));
+  const foldedCount = runs.reduce((sum, run) => sum + lengthOf(run), 0);
   const tight = minPitch(font, term);
   const capacity = Math.max(mode === 'exact' ? lengthOf(range) : 1, Math.floor(room / tight));
   const charsAt = (index: number, limit = MAX_CHARS) => textChars(frame, messages, index, hasNotes, limit);
@@ -118,9 +143,12 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
   const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {
     const rest = [...wide.values()].reduce((left, chars) => left - textPitch(font, term, chars), room);
-    const fits = (window: IndexRange) =>
-      (lengthOf(window) - wide.size) * pitch + (window.first === startUp ? START_UP_COLUMN * font - pitch : 0) <= rest;
-    let count = Math.max(1, Math.min(range.last - Math.max(0, startUp - 1), wide.size + Math.floor(rest / pitch)));
+    const fits = (window: IndexRange) => {
+      const overlaps = folds.map((fold) => overlapOf(fold, window)).filter((length) => length > 0);
+      const narrow = overlaps.reduce((left, length) => left - length, lengthOf(window) - wide.size);
+      return narrow * pitch + overlaps.length * FOLD_COLUMN * font <= rest;
+    };
+    let count = Math.max(1, Math.min(range.last - Math.max(0, startUp - 1), wide.size + foldedCount + Math.floor(rest / pitch)));
     while (count > 1 && !fits(windowOf(count))) count--;
     const window = windowOf(count);
     return fits(window) && [...wide.keys()].every((index) => covers(window, { first: index, last: index })) ? window : undefined;
@@ -149,8 +177,10 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     const important = importantIndexes(frame, MAX_IMPORTANT);
     for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
     const having = (test: (entry: EntryText) => boolean) =>
-      inView().filter((index) => index > startUp && !wide.has(index) && entriesAt(frame, index).some(test));
-    for (const index of having(({ kind, index }) => namesNoop && kind === 'noop' && index > range.last - RECENT_ENTRIES).slice(-1))
+      inView().filter((index) => foldAt(index) === undefined && !wide.has(index) && entriesAt(frame, index).some(test));
+    for (const index of having(
+      ({ kind, index }) => namesNoop && kind === 'noop' && index > range.last - foldedCount - RECENT_ENTRIES,
+    ).slice(-1))
       widen([index], FAIR_CHARS, important.length === 0);
     for (const index of new Set([...named, ...important])) {
       widen([index], FAIR_CHARS, false);
@@ -164,12 +194,27 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
 
   const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));
   const columns = indexesOf(window).map((index): LogColumn => {
-    if (index === startUp) return { width: START_UP_COLUMN * font, chars: 0, isStartUp: true };
+    const fold = foldAt(index);
+    if (fold !== undefined && index < Math.min(fold.last, window.last)) return { width: 0, chars: 0, isFolded: true };
+    if (fold !== undefined) return { width: FOLD_COLUMN * font, chars: 0, foldsFrom: fold.first };
     const chars = wide.get(index);
     if (chars === undefined) return { width: pitch, chars: 0 };
     return { width: textPitch(font, term, chars), chars, isNamed: namesAnyKind && named.includes(index) };
   });
-  return { ...window, columns, font, cellsAt: box.label * font };
+  return { ...window, columns, font, cellsAt, commitWidth, discarded };
+}
+
+/** px */
+function commitColumnWidth({ highestCommitIndex }: Frame, font: number): number {
+  return (COMMIT_COLUMN + Math.max(0, String(highestCommitIndex).length - 3) * CHAR) * font;
+}
+
+function discardedColumn(frame: Frame, messages: Messages, font: number, term: number): DiscardedColumn | undefined {
+  const all = frame.members.flatMap((member) => discardedEntries(frame, member) ?? []);
+  if (all.length === 0) return undefined;
+  const chars = Math.max(MIN_CHARS, ...all.map(({ entry }) => columnCount(cellText(messages, entry, FAIR_CHARS))));
+  const extra = DISCARDED_MARGIN + (all.some(({ count }) => count > 1) ? DISCARDED_COUNT : 0);
+  return { width: textPitch(font, term, chars) + extra * font, chars };
 }
 
 /** Like `layoutLog`, in the largest type that loses none of its columns and texts. */
@@ -193,7 +238,7 @@ export function rowWidth(frame: Frame, messages: Messages, font: number, range: 
     if (hasText || named.includes(index)) return textPitch(font, term, textChars(frame, messages, index));
     return minPitch(font, term) + (texts === 'all' ? PADDING * font : 0);
   };
-  return indexesOf(range).reduce((sum, index) => sum + widthAt(index), (ROW_LABEL + COMMIT_COLUMN) * font);
+  return indexesOf(range).reduce((sum, index) => sum + widthAt(index), ROW_LABEL * font + commitColumnWidth(frame, font));
 }
 
 /** The first few indexes that the headline names and whose cells have a text. */
@@ -228,6 +273,10 @@ export function covers(outer: IndexRange, inner: IndexRange): boolean {
 
 function lengthOf({ first, last }: IndexRange): number {
   return last - first + 1;
+}
+
+function overlapOf(a: IndexRange, b: IndexRange): number {
+  return Math.min(a.last, b.last) - Math.max(a.first, b.first) + 1;
 }
 
 function indexesOf(range: IndexRange): number[] {

@@ -1,11 +1,12 @@
 /** Chooses the log's columns from its measured width, the frame, and the user's scrolling and zoom. */
-import { type RefObject, startTransition, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import {
   type Frame,
   followedRange,
-  hasBusyClients,
+  headlineIndexes,
   type IndexRange,
+  internalRuns,
   type LogGrid,
   logGrid,
   logWindow,
@@ -17,16 +18,14 @@ import {
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useArrangement, useFrame, useHasChallenge, usePainter, useRun, useRunState } from '../../core/hooks.ts';
-import type { Painter } from '../../core/rendering/frameScheduler.ts';
+import { useActivity, useArrangement, useHasChallenge, useRun } from '../../core/hooks.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { useNamed } from '../../core/useMention.ts';
+import { useSampledFrame } from '../../core/useSampledFrame.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { drawnGrid } from './drawnGrid.ts';
 import { covers, type LogLayout, layoutEnlargedLog, layoutLog, ROW_LABEL, ROW_LABEL_WITH_ROLE, scaleOf } from './layout.ts';
 
-/** Interval between updates of a busy log during playback, ms. Its cells could not be read at the publish rate. */
-const BUSY_INTERVAL_MS = 500;
 /** The most terms that the scrollbar tells apart. */
 const MAX_TERM_RUNS = 60;
 
@@ -34,8 +33,8 @@ const MAX_TERM_RUNS = 60;
 export interface LogScroll {
   readonly edge: 'first' | 'last';
   readonly index: number;
-  /** The user has opened the start-up entries. They are folded again when the log is followed. */
-  readonly opensStartUp?: boolean;
+  /** The user has opened folded entries. They are folded again when the log is followed. */
+  readonly opensFolds?: boolean;
 }
 
 interface LogOptions {
@@ -47,8 +46,11 @@ interface LogOptions {
   /** Every entry shows its text. */
   readonly isZoomed: boolean;
   readonly isEnlarged: boolean;
-  /** The start-up entries are folded if they all precede this index. */
-  readonly foldsBefore: number;
+  /** See `ReplicatedLog`. */
+  readonly isFreePlay: boolean;
+  readonly mayFold: boolean;
+  /** The entry at this index is not folded; 0 = none is selected. */
+  readonly selectedIndex: number;
   /** Finds the leader whose progress markers must fit. */
   readonly markedLeaderOf: (frame: Frame) => MemberFrame | undefined;
 }
@@ -71,12 +73,12 @@ export function useLogLayout(
   body: RefObject<HTMLElement | null>,
   options: LogOptions,
 ): LogLayoutState & { readonly isBusy: boolean } {
-  const { phone, range: exact, scroll, isZoomed, isEnlarged, markedLeaderOf } = options;
+  const { phone, range: exact, scroll, isZoomed, isEnlarged, isFreePlay, selectedIndex, markedLeaderOf } = options;
   // The text of a lesson, a note or a challenge may name any entry.
   const isLesson = useActivity(({ type }) => type === 'lesson');
   const hasText = useArrangement(({ isStop, isIsolated, notes }) => isStop || notes.length > 0 || (isLesson && isIsolated));
   const isGuided = useHasChallenge() || hasText;
-  const foldsBefore = isGuided ? 0 : options.foldsBefore;
+  const mayFold = options.mayFold && !isGuided;
   const size = useSize(body);
   const messages = useMessages();
   const drawn = useDrawn();
@@ -100,17 +102,22 @@ export function useLogLayout(
         });
       };
       const startUp = startUpEnd(frame);
-      const folded = startUp < foldsBefore ? startUp : 0;
+      const folded = mayFold && (selectedIndex === 0 || selectedIndex > startUp) ? startUp : 0;
+      // Scrolling counts columns, so it opens the runs.
+      const foldsRuns = mayFold && isFreePlay && scroll === undefined;
       const layout = (isEnlarged ? layoutEnlargedLog : layoutLog)(frame, messages, box, {
         range,
         windowOf,
-        mode: exact ? 'exact' : isZoomed || scroll?.opensStartUp ? 'texts' : 'auto',
+        mode: exact ? 'exact' : isZoomed || scroll?.opensFolds ? 'texts' : 'auto',
         startUp: folded,
+        runs: foldsRuns ? internalRuns(frame, startUp, [selectedIndex, ...named, ...headlineIndexes(frame)]) : [],
+        hasCommitColumn: isFreePlay || drawn.notes === true || frame.members.some(({ health }) => health !== 'up'),
+        hasDiscarded: isFreePlay,
         namesNoop: drawn.internalEntries === true,
         // A lesson draws no entry that it has not introduced.
         namesAnyKind: drawn.internalEntries === true || !(isLesson || isGuided),
         namesInternal: drawn.internalEntries === true && !drawn.notes,
-        hasNotes: drawn.notes ?? frame.members.some(({ health }) => health !== 'up'),
+        hasNotes: drawn.notes === true,
       });
       const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn, outcomes);
       const hidesRelevant = !covers(layout, { ...range, first: Math.max(folded, range.first) });
@@ -125,7 +132,9 @@ export function useLogLayout(
       isEnlarged,
       isLesson,
       isGuided,
-      foldsBefore,
+      isFreePlay,
+      mayFold,
+      selectedIndex,
       markedLeaderOf,
       exampleCalls,
       messages,
@@ -134,35 +143,8 @@ export function useLogLayout(
       namedEntries,
     ],
   );
-  const sample = useBusySample();
-  const sampled = useMemo(() => sample && select(sample), [sample, select]);
-  const selectShown = useCallback((frame: Frame) => sampled ?? select(frame), [sampled, select]);
-  return { ...useFrame(selectShown, deepEqual), isBusy: sample !== undefined };
-}
-
-/**
- * While a busy cluster is playing, a recent frame that is replaced every `BUSY_INTERVAL_MS`; otherwise undefined. Dropping it
- * renders every cell, so a pause is painted first, and that render yields to input.
- */
-function useBusySample(): Frame | undefined {
-  const isPlaying = useRunState((state) => state.playing);
-  const isBusy = useFrame(hasBusyClients);
-  const isSampling = isBusy && isPlaying;
-  const [sample, setSample] = useState<Frame | undefined>(undefined);
-  const sampledAt = useRef(Number.NEGATIVE_INFINITY);
-  const paint = useCallback<Painter>(
-    (run, nowMs) => {
-      if (!isSampling) {
-        if (sample !== undefined) startTransition(() => setSample(undefined));
-      } else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
-        sampledAt.current = nowMs;
-        setSample(run.discreteFrame());
-      }
-    },
-    [isSampling, sample],
-  );
-  usePainter(paint);
-  return isBusy ? sample : undefined;
+  const { selected, isBusy } = useSampledFrame(select, deepEqual);
+  return { ...selected, isBusy };
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */

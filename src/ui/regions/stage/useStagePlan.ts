@@ -15,6 +15,7 @@ import { useClientViews } from './clients/useClientViews.ts';
 import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
+import { fitsMiniLogs } from './geometry/ring.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { networkFactsOf, planStage, type RingRequest, type StagePlan } from './plan/planStage.ts';
 
@@ -24,7 +25,7 @@ const MIN_HEIGHT_ABOVE_LIST = 90;
 const MIN_AREA_WITHOUT_LIST = 500 * 300;
 
 export interface StageOptions {
-  /** The Raft log is not on screen, so members show their latest entries where there is room. */
+  /** Members show the end of their log where there is room. */
   readonly hasMiniLogs: boolean;
   /** The Store is beside it, so members show their revision instead of their term. */
   readonly hasRevisions: boolean;
@@ -60,7 +61,7 @@ function withListBelow(request: RingRequest, listHeight: number): RingRequest {
   return listHeight === 0 || request.box.height - listHeight < MIN_HEIGHT_ABOVE_LIST ? request : { ...request, listHeight };
 }
 
-function useRingRequest(box: Box, { hasMiniLogs, hasRevisions, hasRolesOnly }: StageOptions): RingRequest {
+function useRingRequest(box: Box, { hasMiniLogs: wantsMiniLogs, hasRevisions, hasRolesOnly }: StageOptions): RingRequest {
   const { tokens } = useApp();
   const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
   const { seats: ordinals, side } = useFrame(
@@ -78,6 +79,11 @@ function useRingRequest(box: Box, { hasMiniLogs, hasRevisions, hasRolesOnly }: S
   const font = useListFont();
   const wantsList = useWantsList(hasRevisions);
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
+  // A list that the run always has leaves the members too little room.
+  const hasMiniLogs = useMemo(
+    () => wantsMiniLogs && !wantsList && fitsMiniLogs(ordinals, box, base),
+    [wantsMiniLogs, wantsList, ordinals, box, base],
+  );
   return useMemo(() => {
     const hasRoomForClients = (layout: StageLayout) => namedClientsAtStops(run).every((members) => hasRoomAt(members, layout));
     const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;

@@ -46,13 +46,13 @@ it('redraws twice a second and leaves the cells in their columns, until one is f
   };
   const firstIndex = () => Number(page.querySelector('section')?.dataset.first);
   await load(0);
-  const element = page.querySelector('td');
+  const element = page.querySelector<HTMLElement>('td[data-member]');
   const index = firstIndex();
   await load(100);
   expect(firstIndex()).toBe(index);
   await load(500);
   expect(firstIndex()).toBeGreaterThan(index + 30);
-  expect(page.querySelector('td')).toBe(element);
+  expect(page.querySelector<HTMLElement>('td[data-member]')).toBe(element);
   await act(async () => element?.focus());
   expect(document.activeElement?.getAttribute('aria-label')).toContain(`index ${firstIndex()} · applied on n1`);
 });

@@ -5,7 +5,6 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { cellText, keyAndValue, keyEnds, keyTail } from '../../../../src/ui/regions/log/cellText.ts';
 import {
   boundaryAfter,
-  COMMIT_COLUMN,
   type LogBox,
   type LogLayout,
   labelStep,
@@ -88,7 +87,7 @@ describe('columns', () => {
           const layout = layoutOf(frame, box, mode);
           expect([lost, kept].map((entry) => shownText(layout, entry))).toEqual([`${key}=${lost.value}`, `${key}=${kept.value}`]);
           expect(layout.last).toBe(shared + 2);
-          expect(boundaryAfter(layout.columns.length, layout)).toBeLessThanOrEqual(box.width - COMMIT_COLUMN * box.font);
+          expect(boundaryAfter(layout.columns.length, layout)).toBeLessThanOrEqual(box.width);
         }
       }
     }

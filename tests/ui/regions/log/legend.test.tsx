@@ -11,9 +11,9 @@ import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
 test.each([
-  ['English', ENGLISH, ['Colour shows the term.', 'Shape shows the role.', 'Red marks a fault.']],
-  ['Chinese', zh, ['颜色表示任期', '形状表示角色', '红色表示故障']],
-])('the legend has whole phrases in %s', (_, messages, phrases) => {
+  ['English', ENGLISH, ['Colour shows the term.', 'Red marks a fault.']],
+  ['Chinese', zh, ['颜色表示任期', '红色表示故障']],
+])('the legend has real cells, and whole phrases in %s', (_, messages, phrases) => {
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const page = document.createElement('div');
@@ -29,4 +29,6 @@ test.each([
   );
   const shown = [...page.querySelectorAll('p:not([data-fills]) > span')];
   expect(shown.map(({ textContent }) => textContent)).toEqual(phrases);
+  const samples = [...page.querySelectorAll<HTMLElement>('[data-fill]')];
+  expect(samples.map(({ dataset }) => `${dataset.fill} ${dataset.term}`)).toEqual(['memory 2', 'disk 2', 'applied 2', 'applied 2']);
 });

@@ -10,8 +10,7 @@ import {
   isWalled,
   type MemberFrame,
   membershipOptions,
-  miniCells,
-  newestWindow,
+  miniLogOf,
   recentlyHeard,
   roleLabelOf,
   timerLeft,
@@ -92,19 +91,11 @@ test('the mini log ends at the newest index in the cluster and shows the entry s
   const ahead = memberOf(1, '1 1 1 2 2 2 2 2', 8, { durableIndex: 7, commitIndex: 6, appliedIndex: 5 });
   const behind = memberOf(2, '1 1 1 2', 4, { appliedIndex: 4 });
   const frame = quietFrame(2, 1, { members: [ahead, behind] });
-  const window = newestWindow(frame, 6);
-  expect(window).toEqual([3, 4, 5, 6, 7, 8]);
-  expect(miniCells(ahead, window).map((cell) => cell.fill)).toEqual([
-    'applied',
-    'applied',
-    'applied',
-    'committed',
-    'disk',
-    'memory',
-  ]);
-  expect(miniCells(behind, window).map((cell) => cell.fill)).toEqual(['applied', 'applied', 'none', 'none', 'none', 'none']);
+  const fillsOf = (member: typeof ahead) => miniLogOf(frame, member, 6).cells.map(({ fill }) => fill);
+  expect(fillsOf(ahead)).toEqual(['applied', 'applied', 'applied', 'committed', 'disk', 'memory']);
+  expect(fillsOf(behind)).toEqual(['applied', 'applied', 'none', 'none', 'none', 'none']);
   const stopped = memberOf(1, '1 1 1 2 2 2 2 2', 8, { durableIndex: 7, health: 'stopped' });
-  expect(miniCells(stopped, window).map((cell) => cell.fill)).toEqual(['disk', 'disk', 'disk', 'disk', 'disk', 'none']);
+  expect(fillsOf(stopped)).toEqual(['disk', 'disk', 'disk', 'disk', 'disk', 'none']);
 });
 
 describe('the followed key', () => {

@@ -118,7 +118,7 @@ it('draws mini logs only on request', () => {
   const run = open(3, [], 2_000);
   const cells = (hasMiniLogs: boolean) =>
     draw(run, layoutStage(3, { width: 900, height: 600 }, 56, 1, { hasMiniLogs }))[0]?.querySelectorAll('[data-fill]').length;
-  expect([cells(false), cells(true)]).toEqual([0, 6]);
+  expect([cells(false), cells(true)]).toEqual([0, 4]);
 });
 
 it('counts a candidate’s own vote once it is on disk', () => {

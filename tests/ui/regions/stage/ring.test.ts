@@ -1,4 +1,5 @@
 /** The cluster is a ring in every box: its shape, its labels, its links, and the walls and shading of every partition. */
+
 import { describe, expect, test } from 'vitest';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
@@ -20,10 +21,11 @@ import {
   type Rect,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { fitsMiniLogs } from '../../../../src/ui/regions/stage/geometry/ring.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/plan/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
-import { allPartitions, partitionFrame } from './partitions.ts';
+import { allPartitions, partitionFrame, upTo } from './partitions.ts';
 
 /** Width, height and base radius. */
 type Stage = readonly [number, number, number];
@@ -51,8 +53,9 @@ const PARTITION_STAGES: readonly Stage[] = [
   [390, 450, 42],
 ];
 
-const layoutOn = (count: number, [width, height, base]: Stage) =>
-  layoutStage(count, { width, height }, base, 1, { hasMiniLogs: true });
+const hasLogsOn = (count: number, [width, height, base]: Stage) => fitsMiniLogs(upTo(count), { width, height }, base);
+const layoutOn = (count: number, stage: Stage) =>
+  layoutStage(count, { width: stage[0], height: stage[1] }, stage[2], 1, { hasMiniLogs: hasLogsOn(count, stage) });
 
 function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
   return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
@@ -138,9 +141,20 @@ describe('the ring', { tags: 'long' }, () => {
     }
   });
 
+  test.each([1, 2, 3, 4, 5])('of %i members has mini logs from 1366×657 upwards, also beside a wall or the Store', (count) => {
+    for (let height = 461; height < 800; height += 13) expect(hasLogsOn(count, [683, height, 56]), `at ${height} px`).toBe(true);
+    const request = { ordinals: upTo(count), box: { width: 683, height: 461 }, base: 56, charWidth: 1 };
+    for (const side of upTo(count).map((size) => upTo(size - 1)))
+      for (const hasRevisions of [false, true]) {
+        const layout = chooseLayout({ ...request, side, hasRevisions, hasMiniLogs: true });
+        const plain = chooseLayout({ ...request, side, hasRevisions });
+        expect([layout.hasMiniLog, layout.radius >= (5 / 6) * plain.radius], `${side}`).toEqual([true, true]);
+      }
+  });
+
   test('loses its mini logs, then the second line of its roles, and then its values', () => {
-    expect(layoutOn(5, [1000, 700, 56]).detail).toBe('full');
-    expect(layoutOn(5, [1200, 800, 84]).detail, 'presentation mode has no mini logs').toBe('value');
+    expect(layoutOn(5, [678, 500, 70])).toMatchObject({ hasMiniLog: true, fontSize: 16 });
+    expect(layoutOn(5, [640, 370, 56])).toMatchObject({ hasMiniLog: false, detail: 'value' });
     const crowded = layoutOn(9, [704, 568, 70]);
     expect([crowded.detail, hasTermInside(crowded), crowded.fontSize]).toEqual(['tight', true, 16]);
     expect(layoutOn(9, [390, 320, 42]).detail, 'a phone has the values of nine').toBe('tiny');

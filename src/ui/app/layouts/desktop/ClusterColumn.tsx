@@ -16,7 +16,7 @@ import styles from './ClusterColumn.module.css';
 
 export const ClusterColumn = memo(function ClusterColumn({ hasHeadline }: { readonly hasHeadline: boolean }) {
   const isStop = useArrangement((shown) => shown.isStop);
-  const isMaximized = useArrangement(({ maximized }) => maximized === 'stage');
+  const hasMiniLogs = useArrangement(({ isFreePlay, maximized }) => isFreePlay || maximized === 'stage');
   const hasRevisions = useArrangement(({ desktop }) => isStoreColumn(desktop.column));
   const isLogBelow = useArrangement(({ desktop }) => desktop.isLogBelowStage);
   const actionsForm = useArrangement(({ desktop }) => (desktop.hasTwoActionRows ? 'twoRows' : 'belowStage'));
@@ -26,7 +26,7 @@ export const ClusterColumn = memo(function ClusterColumn({ hasHeadline }: { read
       {hasHeadline && <HeadlineArea form="box" />}
       <div className={styles.stage} data-maximizable="stage">
         <StageArea>
-          <Stage animatesResize={isStop} hasMiniLogs={isMaximized} hasRevisions={hasRevisions} />
+          <Stage animatesResize={isStop} hasMiniLogs={hasMiniLogs} hasRevisions={hasRevisions} />
         </StageArea>
         {isLogBelow && (
           <Area region="log" className={styles.logBelow}>

@@ -20,11 +20,16 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const isProjected = useArrangement((shown) => shown.isProjected);
   const layout = useArrangement((shown) => shown.desktop);
   const requested = useArrangement((shown) => shown.requested);
+  const dataRows = useArrangement(({ hasData, desktop }) => (hasData ? desktop.dataRows : 0));
   const { quickActions } = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
   const isHeadlineInText = layout.text !== undefined && layout.grid !== 'maximized';
   // CSSProperties omits custom properties.
-  const style = { '--rows': memberCount, '--store-height': `${layout.storeHeight ?? 0}px` } as CSSProperties;
+  const style = {
+    '--rows': memberCount,
+    '--data-rows': dataRows,
+    '--store-height': `${layout.storeHeight ?? 0}px`,
+  } as CSSProperties;
   return (
     <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>
       <ErrorBoundary>{!isProjected && <TopBar />}</ErrorBoundary>
@@ -36,6 +41,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
         data-column={layout.column}
         data-panels={layout.panels}
         data-requested={requested}
+        data-has-table={dataRows > 0 || undefined}
         data-single={memberCount === 1 || undefined}
         data-stop={!quickActions || undefined}
       >

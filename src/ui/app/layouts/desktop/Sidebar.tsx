@@ -12,6 +12,7 @@ import { isSimplified } from '../../../core/views/drawnParts.ts';
 import { isTimeView, type TimeView } from '../../../core/views/viewIds.ts';
 import { useIsWelcomeShown, Welcome } from '../../../learn/welcome/Welcome.tsx';
 import { Changes } from '../../../regions/changes/Changes.tsx';
+import { DataTable } from '../../../regions/data/DataTable.tsx';
 import { Legend } from '../../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
@@ -22,13 +23,15 @@ import { ViewTabs } from '../../../regions/views/ViewTabs.tsx';
 import { Area } from '../parts/areas.tsx';
 import styles from './Sidebar.module.css';
 
-export function Sidebar({ layout: { column, panels } }: { readonly layout: DesktopLayout }) {
+export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
+  const { column, panels } = layout;
   const drawn = useDrawn();
   const hasTabs = drawn.prompt && (drawn.log || drawn.panels || column !== 'console');
   const [tools, setTools] = useState<HTMLElement | null>(null);
   const slot = hasTabs ? tools : undefined;
   const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
   const hasCard = useArrangement((shown) => shown.hasChanges) || drawn.card;
+  const hasData = useArrangement((shown) => shown.hasData && (layout.dataRows > 0 || shown.maximized === 'view'));
   return (
     <div className={styles.sidebar}>
       {hasTabs && <ViewTabs toolsRef={setTools} />}
@@ -38,7 +41,8 @@ export function Sidebar({ layout: { column, panels } }: { readonly layout: Deskt
           {isStoreColumn(column) && <StoreView />}
           {isTimeView(column) && <TimeViewArea view={column} hasHeader={!hasTabs} />}
         </ToolsSlot>
-        {hasLog && hasCard && panels !== 'below' && <ListOrCard />}
+        {hasLog && hasData && panels !== 'below' && <DataArea hasLegend={layout.hasLegendAboveData} />}
+        {hasLog && hasCard && panels !== 'below' && <ListOrCard hasLegend={!hasData} />}
         {(panels === 'below' || panels === 'instead') && (
           <ToolsSlot value={panels === 'instead' ? slot : undefined}>
             <OpenPanels />
@@ -61,19 +65,31 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
       data-has-changes={hasChanges || undefined}
       data-tall={showsProgress || undefined}
     >
-      <ReplicatedLog isEnlarged={isEnlarged} form={hasRoomToSpare ? undefined : 'compact'} />
+      <ReplicatedLog isEnlarged={isEnlarged} form={hasRoomToSpare ? undefined : 'compact'} isFreePlay={hasChanges} />
     </Area>
   );
 });
 
-function ListOrCard() {
+function DataArea({ hasLegend }: { readonly hasLegend: boolean }) {
+  const drawn = useDrawn();
+  return (
+    <>
+      <div className={styles.logLegend}>{hasLegend && !isSimplified(drawn) && <Legend />}</div>
+      <Area className={styles.data}>
+        <DataTable />
+      </Area>
+    </>
+  );
+}
+
+function ListOrCard({ hasLegend }: { readonly hasLegend: boolean }) {
   const hasChanges = useArrangement((shown) => shown.hasChanges);
   const isWelcomeShown = useIsWelcomeShown();
   const drawn = useDrawn();
   return (
     <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
       {!hasChanges && <QuorumStatus />}
-      <div className={styles.legend}>{!isSimplified(drawn) && !isWelcomeShown && <Legend />}</div>
+      <div className={styles.legend}>{hasLegend && !isSimplified(drawn) && !isWelcomeShown && <Legend />}</div>
       {hasChanges && <Changes placeholder={isWelcomeShown && <Welcome />} />}
       <MaximizeButton region="quorum" isInCorner />
     </Area>

@@ -10,6 +10,7 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import type { PhoneTab } from '../../../core/views/viewIds.ts';
 import { Changes } from '../../../regions/changes/Changes.tsx';
+import { DataTable } from '../../../regions/data/DataTable.tsx';
 import { Headline } from '../../../regions/headline/Headline.tsx';
 import { QuickActions } from '../../../regions/headline/QuickActions.tsx';
 import { Legend } from '../../../regions/log/Legend.tsx';
@@ -146,6 +147,7 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
 function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
   const drawn = useDrawn();
   const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const hasData = useArrangement((shown) => shown.hasData);
   if (tab === 'time') return <PhoneTimeTab />;
   if (tab === 'store') return <LazyStore />;
   if (tab === 'inspect') return <InspectTab />;
@@ -153,8 +155,13 @@ function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
   return (
     <section className={styles.logTab}>
       <ErrorBoundary>
-        <ReplicatedLog form="touch" />
+        <ReplicatedLog form="touch" isFreePlay={hasChanges} />
       </ErrorBoundary>
+      {hasData && (
+        <Area className={styles.data}>
+          <DataTable isTouch />
+        </Area>
+      )}
       <ErrorBoundary>{hasChanges ? <Changes /> : drawn.card && <QuorumStatus />}</ErrorBoundary>
       {!hasChanges && !isSimplified(drawn) && <Legend />}
     </section>

@@ -44,13 +44,16 @@ export interface RowTarget {
   readonly show?: ShownView;
   /** The result is in the Raft log. */
   readonly showsLog?: boolean;
+  /** The result is in the table of data, below the log. */
+  readonly showsData?: boolean;
   /** Plays at real speed, not at the automatic one. */
   readonly isRealTime?: boolean;
   /** The dialog that the row's button opens. */
   readonly exhibit?: ExhibitId;
 }
 
-export function subjectOfRow({ showsLog, readsOutput, show }: RowTarget): Subject | undefined {
+export function subjectOfRow({ showsLog, showsData, readsOutput, show }: RowTarget): Subject | undefined {
+  if (showsData) return { region: 'stage', member: undefined, needsLog: true, needsData: true, show };
   return subjectOf({ of: showsLog ? 'log' : readsOutput ? 'console' : 'stage', show });
 }
 

@@ -24,8 +24,7 @@ const MIN_RADIUS_SHARE = 0.6;
 const MIN_WIDTH_FOR_BENT_WALL = 420;
 
 export function chooseLayout({ ordinals, side, box, base, charWidth, mayEnlarge, ...options }: LayoutRequest): StageLayout {
-  // An enlarged picture has no mini logs.
-  const larger = mayEnlarge && ordinals.length <= 3 && !options.hasMiniLogs ? LARGE_BASES.filter((each) => each > base) : [];
+  const larger = mayEnlarge && ordinals.length <= 3 ? LARGE_BASES.filter((each) => each > base) : [];
   const size =
     larger.find((each) => {
       const layout = layoutStage(ordinals, box, each, charWidth, options);

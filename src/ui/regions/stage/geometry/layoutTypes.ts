@@ -9,11 +9,11 @@ export interface MemberPosition {
 }
 
 /**
- * The places around a member: its role on top, and its value below. `full` has a mini log below that, `narrow` is narrower and has
- * smaller type, `tight` is narrower still and has a single line for the role, `tiny` shortens both, `role` has no value,
- * `wideRole` is the same with room for a term beside the role, and `none` has only the crown.
+ * The places around a member: its role on top, and its value below. `narrow` is narrower and has smaller type, `tight` is narrower
+ * still and has a single line for the role, `tiny` shortens both, `role` has no value, `wideRole` is the same with room for a term
+ * beside the role, and `none` has only the crown.
  */
-export type LabelDetail = 'full' | 'value' | 'narrow' | 'tight' | 'tiny' | 'wideRole' | 'role' | 'none';
+export type LabelDetail = 'value' | 'narrow' | 'tight' | 'tiny' | 'wideRole' | 'role' | 'none';
 
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {
@@ -26,6 +26,8 @@ export interface MemberSizes {
   /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
+  /** The end of its log stands between a member and its value. */
+  readonly hasMiniLog: boolean;
   /** Of values, cards and the labels of links and walls. */
   readonly fontSize: number;
   /** Of roles, and of cards that are short of room. */

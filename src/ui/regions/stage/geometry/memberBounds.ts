@@ -2,21 +2,19 @@
 import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
 import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
-/** Six cells of 16 with gaps of 3. */
-export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
-
 /** Radii at scale 1 below which a member has its term above it instead of inside it, and is `small`. */
 export const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
-export function memberSizes(radius: number, scale: number, detail: LabelDetail): MemberSizes {
+export function memberSizes(radius: number, scale: number, detail: LabelDetail, wantsMiniLog = false): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
   const least = scale === 1 ? 12 : 16;
-  const fontSize = detail === 'full' || detail === 'value' ? Math.max(least, 14 * scale) : least;
+  const fontSize = detail === 'value' ? Math.max(least, 14 * scale) : least;
   const smallFontSize = Math.max(least, 0.85 * fontSize);
-  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, fontSize, smallFontSize, scale, glyph };
+  const hasMiniLog = wantsMiniLog && WIDTHS[detail][1] > 0;
+  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, hasMiniLog, fontSize, smallFontSize, scale, glyph };
 }
 
 export function hasTermInside({ radius, scale }: MemberSizes): boolean {
@@ -29,7 +27,6 @@ export function lineHeight({ fontSize }: Pick<MemberSizes, 'fontSize'>): number 
 
 /** The widths of a role and a value, em. The widest holds a key and a value of six characters each. */
 const WIDTHS: Readonly<Record<LabelDetail, readonly [role: number, value: number]>> = {
-  full: [9.6, 9.6],
   value: [9.6, 9.6],
   narrow: [8.2, 8.2],
   tight: [7.5, 6.6],
@@ -77,28 +74,50 @@ export function valueHeight({ fontSize }: MemberSizes): number {
   return Math.round(fontSize * 1.55);
 }
 
-/** The place of a member's value and mini log; undefined if there is no room for one. */
+/** Around the cells of a mini log, px. */
+export const MINI_LOG_PADDING = 4;
+const MAX_MINI_CELLS = 4;
+
+export function miniLogFontSize({ scale }: MemberSizes): number {
+  return scale === 1 ? 12 : Math.max(16, Math.round(12 * scale));
+}
+
+/** With the padding above it; 0 without a mini log. */
+export function miniLogHeight(sizes: MemberSizes): number {
+  return sizes.hasMiniLog ? Math.round(1.4 * miniLogFontSize(sizes)) + MINI_LOG_PADDING + 1 : 0;
+}
+
+/** The number of cells that have room for indexes up to this one. Two are needed for "…" and an entry. */
+export function miniCellCount(sizes: MemberSizes, lastIndex: number): number {
+  // A monospaced digit has 0.6 em, and a cell needs 8 px for its borders and its gap.
+  const pitch = String(lastIndex).length * 0.6 * miniLogFontSize(sizes) + 8;
+  return Math.max(2, Math.min(MAX_MINI_CELLS, Math.floor((minValueWidth(sizes) - 2 * MINI_LOG_PADDING) / pitch)));
+}
+
+/** The place of a member's mini log and value; undefined if there is no room for one. */
 export function valueRect(sizes: MemberSizes, { x, y }: Point): Rect | undefined {
   const width = Math.round(WIDTHS[sizes.detail][1] * sizes.fontSize);
   if (width === 0) return undefined;
-  const log = sizes.detail === 'full' ? (MINI_LOG.height + 6) * sizes.scale : 0;
-  return { x: x - width / 2, y: y + sizes.outer + 1, width, height: valueHeight(sizes) + log };
+  return { x: x - width / 2, y: y + sizes.outer + 1, width, height: miniLogHeight(sizes) + valueHeight(sizes) };
 }
 
-/** The share of its place that the box of a short value takes. */
-export const MIN_VALUE_SHARE = 0.62;
+/** The width of the box below a member, unless its value needs more. */
+export function minValueWidth(sizes: MemberSizes): number {
+  const share = sizes.hasMiniLog ? 0.86 : 0.62;
+  return share * Math.round(WIDTHS[sizes.detail][1] * sizes.fontSize);
+}
 
 /**
  * The distance from a member's centre at which a line leaves its value, or the word above one that is down; 0 if it misses them.
  */
 export function labelDepth(layout: RingLayout, member: number, ux: number, uy: number): number {
-  const value = layout.hasValues ? valueRect(layout, { x: 0, y: 0 }) : undefined;
+  const value = layout.hasValues || layout.hasMiniLog ? valueRect(layout, { x: 0, y: 0 }) : undefined;
   // Lost messages end at a member that is down, and would hide its word.
   const hasWord = layout.down?.includes(member) && layout.detail !== 'none';
   const [width, end] =
     uy < 0
       ? [4 * layout.smallFontSize + layout.glyph, hasWord ? layout.radius + roleLineHeight(layout) + layout.glyph / 2 : 0]
-      : [MIN_VALUE_SHARE * (value?.width ?? 0), value && !hasWord ? value.y + value.height : 0];
+      : [minValueWidth(layout), value && (layout.hasMiniLog || !hasWord) ? value.y + value.height : 0];
   const depth = Math.min(end / Math.abs(uy), width / 2 / Math.abs(ux));
   return depth * Math.abs(uy) > 0.8 * layout.radius ? depth : 0;
 }
@@ -119,7 +138,7 @@ export function reachOf(sizes: MemberSizes): number {
 
 /** The places of a member's role, which is always reserved, and of its value, unless none is drawn. */
 export function labelRects(sizes: MemberSizes & Pick<RingLayout, 'hasValues'>, place: Point): readonly Rect[] {
-  const value = sizes.hasValues === false && sizes.detail !== 'full' ? undefined : valueRect(sizes, place);
+  const value = sizes.hasValues === false && !sizes.hasMiniLog ? undefined : valueRect(sizes, place);
   return [roleRect(sizes, place), value ?? []].flat();
 }
 

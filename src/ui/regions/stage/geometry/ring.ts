@@ -9,6 +9,7 @@ import {
   coversMember,
   crownAndTextRect,
   hasOneRoleLine,
+  hasTermInside,
   labelRects,
   lineHeight,
   MIN_TERM_RADIUS,
@@ -30,7 +31,6 @@ const MIN_LINK_LENGTH = 1.3;
  */
 type Step = readonly [detail: LabelDetail, largest: number, smallest: number, hasCardRoom?: true];
 const STEPS: readonly Step[] = [
-  ['full', Number.POSITIVE_INFINITY, 32, true],
   ['value', Number.POSITIVE_INFINITY, 28, true],
   ['narrow', 34, MIN_TERM_RADIUS, true],
   ['value', 40, 26],
@@ -44,7 +44,7 @@ const STEPS: readonly Step[] = [
 ];
 /** Beside the Store, the value is dropped first, so that a member stays large enough to hold its revision. */
 const STEPS_WITH_REVISIONS: readonly Step[] = [
-  ...STEPS.slice(1, 6),
+  ...STEPS.slice(0, 5),
   ['role', 34, MIN_TERM_RADIUS],
   ['none', 34, MIN_TERM_RADIUS],
   ['role', 20, 9],
@@ -92,7 +92,7 @@ function pointsAround(ordinals: readonly number[], apart: readonly number[], gap
 }
 
 export interface RingOptions {
-  /** Members get a mini log if there is room. Not in presentation mode, where it cannot be read from a distance. */
+  /** Members have a mini log wherever they have a value. Ask `fitsMiniLogs` first. */
   readonly hasMiniLogs?: boolean;
   /** Every member needs room for its revision. */
   readonly hasRevisions?: boolean;
@@ -106,10 +106,10 @@ export interface RingOptions {
 
 /** See `layoutStage`. */
 export function fitRing(ordinals: readonly number[], box: Box, base: number, options: RingOptions = {}): RingLayout {
-  const { hasRevisions, hasClientList, apart } = options;
+  const { hasMiniLogs, hasRevisions, hasClientList, apart } = options;
   const scale = base > 64 ? base / 56 : 1;
   const preferred = preferredRadius(ordinals.length, box, base);
-  const steps = stepsFor(options, scale);
+  const steps = stepsFor(options);
   const least = ordinals.length <= 5 && !hasRevisions ? MIN_LABELLED_RADIUS : 0;
   const shapes = apart ? WALL_GAPS.map((gap) => pointsAround(ordinals, apart.members, gap)) : [ringPoints(ordinals.length)];
   const ringsOf = (sizes: MemberSizes, hasCardRoom: boolean) =>
@@ -121,7 +121,7 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number, opt
   for (const [detail, largest, smallest, hasCardRoom = false] of steps) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, Math.max(least, smallest * scale)), 3 * scale)) {
-      const ring = ringsOf(memberSizes(radius, scale, detail), hasCardRoom && !hasClientList).find(isGood);
+      const ring = ringsOf(memberSizes(radius, scale, detail, hasMiniLogs), hasCardRoom && !hasClientList).find(isGood);
       if (ring !== undefined) return ring;
     }
   }
@@ -132,9 +132,19 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number, opt
   }
 }
 
-function stepsFor({ hasMiniLogs, hasRevisions, hasRolesOnly }: RingOptions, scale: number): readonly Step[] {
+function stepsFor({ hasRevisions, hasRolesOnly }: RingOptions): readonly Step[] {
   if (hasRolesOnly) return STEPS_WITH_ROLES_ONLY;
-  return hasRevisions ? STEPS_WITH_REVISIONS : STEPS.slice(hasMiniLogs && scale === 1 ? 0 : 1);
+  return hasRevisions ? STEPS_WITH_REVISIONS : STEPS;
+}
+
+/** Members keep at least this share of their radius when they get mini logs. */
+const MIN_SHARE_WITH_MINI_LOGS = 5 / 6;
+
+/** It looks at the plain ring, so that no wall, card or view switches the mini logs on or off. */
+export function fitsMiniLogs(ordinals: readonly number[], box: Box, base: number): boolean {
+  const plain = fitRing(ordinals, box, base);
+  const ring = fitRing(ordinals, box, base, { hasMiniLogs: true });
+  return ring.hasMiniLog && !hasOneRoleLine(ring) && hasTermInside(ring) && ring.radius >= MIN_SHARE_WITH_MINI_LOGS * plain.radius;
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };

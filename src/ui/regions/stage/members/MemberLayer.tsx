@@ -1,13 +1,13 @@
 /** The SVG layer of all members at the playhead. */
 import { useCallback } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import { isPaused, isPresent, newestWindow } from '../../../../view/index.ts';
+import { isPaused, isPresent, newestIndex } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf } from '../geometry/layout.ts';
-import { hasOneRoleLine, hasTermInside, MINI_LOG } from '../geometry/memberBounds.ts';
+import { hasOneRoleLine, hasTermInside, miniCellCount } from '../geometry/memberBounds.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import type { StagePlan } from '../plan/planStage.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
@@ -30,12 +30,12 @@ export function MemberLayer({ className, plan: { layout, walls, partition }, men
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
-    const window = layout.detail === 'full' ? newestWindow(frame, MINI_LOG.cells) : [];
+    const miniCells = layout.hasMiniLog ? miniCellCount(layout, newestIndex(frame)) : 0;
     return frame.members.filter(isPresent).map((member) =>
       drawnMember(
         memberView(frame, member, {
           key: followedKey,
-          window,
+          miniCells,
           hasRevisions,
           hidesNotes: !drawn.notes,
           shaded: partition.shadedMembers.has(member.ordinal),

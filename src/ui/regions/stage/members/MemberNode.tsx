@@ -7,7 +7,7 @@ import { termHue } from '../../../core/theme/termHue.ts';
 import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { hasTermInside, roleRect } from '../geometry/memberBounds.ts';
+import { hasTermInside, miniLogHeight, roleRect } from '../geometry/memberBounds.ts';
 import type { Segment } from '../geometry/primitives.ts';
 import { roleSpan } from '../geometry/roleSpan.ts';
 import { Name } from './LeaderMarkAndName.tsx';
@@ -104,6 +104,6 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
 /** Keeps the button's bounding box centred on the disc, because assistive technology and scripts click the centre of that box. */
 function CentredBounds({ layout }: { readonly layout: StageLayout }) {
   const { x, y, width } = roleRect(layout, { x: 0, y: 0 });
-  const height = Math.max(-y, layout.outer + 3 * layout.fontSize);
+  const height = Math.max(-y, layout.outer + 3 * layout.fontSize + miniLogHeight(layout));
   return <rect x={x} y={-height} width={width} height={2 * height} fill="none" />;
 }

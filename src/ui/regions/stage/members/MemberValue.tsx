@@ -1,10 +1,17 @@
-/** The place below a member: its value of the key in question, and its mini log. */
+/** The place below a member: the end of its log, and its value of the key in question. */
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks, useNamed } from '../../../core/useMention.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import { hasOneRoleLine, MIN_VALUE_SHARE, MINI_LOG, valueHeight, valueRect } from '../geometry/memberBounds.ts';
+import {
+  hasOneRoleLine,
+  MINI_LOG_PADDING,
+  miniLogHeight,
+  minValueWidth,
+  valueHeight,
+  valueRect,
+} from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { FittedText } from './FittedText.tsx';
@@ -20,7 +27,7 @@ type ValueView = Pick<MemberView, 'followedKey' | 'value' | 'isValueOld' | 'pend
 const PADDING = 5;
 
 export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
-  const { scale, detail } = layout;
+  const messages = useMessages().stage;
   const hasValue = view.followedKey !== '' && view.health === 'up';
   const key = `value ${view.followedKey}` as const;
   const isDrawn = hasValue && valueRect(layout, { x: 0, y: 0 }) !== undefined;
@@ -28,40 +35,52 @@ export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
   const members = useNamed('member');
   const isMeant = members.length === 0 || members.includes(String(view.ordinal));
   const marks = useMarks(() => (isDrawn && isMeant ? [key, `${key}=${view.value}`, `${key}=${view.pendingValue}`] : []));
-  const logTop = rim + (hasValue ? valueHeight(layout) : 0) + 4 * scale;
+  const value = hasValue ? fitValue(view, messages, layout) : undefined;
+  const logHeight = miniLogHeight(layout);
+  const width = value?.width ?? minValueWidth(layout);
+  const height = logHeight + (value === undefined ? MINI_LOG_PADDING - 1 : valueHeight(layout));
   return (
     <>
-      {hasValue && <ValueBox view={view} layout={layout} top={rim} isMarked={marks.length > 0} />}
-      {detail === 'full' && (
-        <g transform={`translate(${round((-MINI_LOG.total * scale) / 2)} ${round(logTop)}) scale(${scale})`}>
-          <MiniLog cells={view.cells} />
+      {view.miniLog && (
+        <g transform={`translate(0 ${round(rim)})`}>
+          <rect className={styles.card} x={round(-width / 2)} width={round(width)} height={height} rx={5} />
+          <MiniLog log={view.miniLog} sizes={layout} width={minValueWidth(layout)} />
         </g>
       )}
+      {value && <ValueBox value={value} layout={layout} top={rim + logHeight} isMarked={marks.length > 0} />}
     </>
   );
 }
 
-type ValueBoxProps = Readonly<{ view: ValueView; layout: StageLayout; top: number; isMarked?: boolean }>;
+interface FittedValue {
+  /** See `valueParts`. */
+  readonly parts: readonly [string, string, string];
+  readonly isOld: boolean;
+  /** Of its box, and the most that its text may take; px. */
+  readonly width: number;
+  readonly room: number;
+}
 
-export function ValueBox({ view, layout, top, isMarked }: ValueBoxProps) {
-  const messages = useMessages().stage;
+/** Undefined if the members have no room for values. */
+export function fitValue(view: ValueView, messages: StageMessages, layout: StageLayout): FittedValue | undefined {
   const place = valueRect(layout, { x: 0, y: 0 });
   if (place === undefined) return undefined;
   const room = place.width - PADDING;
   const parts = valueParts(view, messages, room, layout);
-  const text = parts.join('');
-  const width = Math.min(place.width, Math.max(MIN_VALUE_SHARE * place.width, textWidth(text, layout, 500) + 2 * PADDING));
+  const width = Math.min(place.width, Math.max(minValueWidth(layout), textWidth(parts.join(''), layout, 500) + 2 * PADDING));
+  return { parts, isOld: view.isValueOld && view.pendingValue === undefined, width, room };
+}
+
+type ValueBoxProps = Readonly<{ value: FittedValue; layout: StageLayout; top: number; isMarked?: boolean }>;
+
+export function ValueBox({ value: { parts, isOld, width, room }, layout, top, isMarked }: ValueBoxProps) {
   const height = valueHeight(layout);
+  const y = round(top + height / 2 + layout.fontSize * 0.35);
   return (
-    <g
-      className={styles.value}
-      data-member-value
-      data-mentioned={isMarked || undefined}
-      data-old={view.isValueOld && view.pendingValue === undefined}
-    >
+    <g className={styles.value} data-member-value data-mentioned={isMarked || undefined} data-old={isOld}>
       {isMarked && <MarkOutline x={-width / 2} y={top} width={width} height={height} rx={5} />}
-      <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />
-      <FittedText text={text} translate="no" y={round(top + height / 2 + layout.fontSize * 0.35)} maxWidth={room} layout={layout}>
+      {(isOld || !layout.hasMiniLog) && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />}
+      <FittedText text={parts.join('')} translate="no" y={y} maxWidth={room} layout={layout}>
         {parts[0]}
         <tspan className={styles.current}>{parts[1]}</tspan>
         <tspan className={styles.note}>{parts[2]}</tspan>

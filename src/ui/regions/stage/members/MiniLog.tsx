@@ -1,48 +1,96 @@
-/** The mini log in a member's label: six entries, each shown as missing, in memory, on disk, committed or compacted. */
+/** The end of a member's log: a few cells with their indexes, filled as in the Raft log, and the commit bar. */
+import type { CSSProperties } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import type { MiniCell } from '../../../../view/index.ts';
+import type { MiniCell, MiniLogData } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
+import { useAnimatesChanges, useIsChangeAnimated } from '../../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../../log/highlight.ts';
-import { MINI_LOG } from '../geometry/memberBounds.ts';
+import type { MemberSizes } from '../geometry/layoutTypes.ts';
+import { MINI_LOG_PADDING, miniLogFontSize, miniLogHeight } from '../geometry/memberBounds.ts';
+import { round } from '../geometry/svgPaths.ts';
 import styles from './MiniLog.module.css';
 
-export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
+/** Between two cells, px. */
+const GAP = 3;
+
+interface MiniLogProps {
+  readonly log: MiniLogData;
+  readonly sizes: MemberSizes;
+  /** With its padding, px. The origin is the middle of its upper edge. */
+  readonly width: number;
+}
+
+export function MiniLog({ log: { cells, commitIndex, committedCells }, sizes, width }: MiniLogProps) {
   const highlighted = useHighlight();
+  const animates = useAnimatesChanges();
+  const pitch = round((width - 2 * MINI_LOG_PADDING + GAP - 2) / cells.length);
+  const height = miniLogHeight(sizes) - MINI_LOG_PADDING - 1;
   return (
-    <>
-      <rect className={styles.clear} y={-3} width={MINI_LOG.total} height={MINI_LOG.height + 6} rx={4} />
+    <g
+      transform={`translate(${round(MINI_LOG_PADDING + 1 - width / 2)} ${MINI_LOG_PADDING})`}
+      className={styles.log}
+      fontSize={miniLogFontSize(sizes)}
+      data-mini-log
+      data-is-down={commitIndex === undefined || undefined}
+    >
       {cells.map((cell, i) => (
         <Cell
           // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
           key={i}
           cell={cell}
-          x={i * (MINI_LOG.width + MINI_LOG.gap)}
+          x={round(i * pitch)}
+          width={round(pitch - GAP)}
+          height={height}
           highlighted={highlighted.entries.includes(`${cell.term}/${cell.index}`)}
         />
       ))}
-    </>
+      {commitIndex !== undefined && committedCells !== undefined && (
+        <CommitBar commitIndex={commitIndex} x={committedCells * pitch - GAP} pitch={pitch} height={height} animates={animates} />
+      )}
+    </g>
   );
 }
 
-interface CellProps {
+type CommitBarProps = Readonly<Record<'commitIndex' | 'x' | 'pitch' | 'height', number> & { animates: boolean }>;
+
+/** Slides over the entry before it when the commit index advances. */
+function CommitBar({ commitIndex, x, pitch, height, animates }: CommitBarProps) {
+  const slides = useIsChangeAnimated(commitIndex, animates);
+  // CSSProperties omits custom properties.
+  const style = slides ? ({ '--distance': `${pitch}px` } as CSSProperties) : undefined;
+  return (
+    <rect
+      key={slides ? commitIndex : 0}
+      className={styles.bar}
+      style={style}
+      x={round(x - 0.5)}
+      y={-2}
+      width={GAP + 1}
+      height={height + 3}
+      data-commit-bar={commitIndex}
+      data-slides={slides || undefined}
+    />
+  );
+}
+
+interface CellProps extends Readonly<Record<'x' | 'width' | 'height', number>> {
   readonly cell: MiniCell;
-  readonly x: number;
   /** The entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly highlighted: boolean;
 }
 
-function Cell({ cell, x, highlighted }: CellProps) {
+function Cell({ cell, x, width, height, highlighted }: CellProps) {
   const { selection } = useApp();
-  const { term, index } = cell;
+  const { term, index, fill } = cell;
   const entry = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach the same entries in the replicated log
     <g
       transform={`translate(${x} 0)`}
       className={styles.cell}
-      data-fill={cell.fill}
-      data-hue={termHue(cell.term)}
+      data-fill={fill}
+      data-hue={termHue(term)}
       data-related={highlighted || undefined}
       data-index={index}
       onPointerOver={(event) => {
@@ -58,9 +106,17 @@ function Cell({ cell, x, highlighted }: CellProps) {
         select(deepEqual(selected, entry) ? undefined : entry);
       }}
     >
-      {highlighted && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}
-      <rect x={0.8} y={0.8} width={14.4} height={10.4} rx={2.5} />
-      {cell.fill === 'compacted' && <path d="M3 11L9 1M8 11L14 1" />}
+      {fill === 'none' && <path d={`M0 ${height - 2}H${width}`} />}
+      {fill !== 'none' && fill !== 'omitted' && (
+        <rect x={0.75} y={0.75} width={round(width - 1.5)} height={height - 1.5} rx={2.5} />
+      )}
+      {fill === 'compacted' && <path d={`M2 ${height - 1}l${round(width / 2 - 2)} ${2 - height}m0 ${height - 2}L${width - 2} 1`} />}
+      {cell.isDoomed && <path className={styles.strike} d={`M1 ${height - 1}L${width - 1} 1`} />}
+      {(entry !== undefined || fill === 'omitted') && (
+        <text x={round(width / 2)} y={height / 2} dy="0.36em">
+          {entry === undefined ? '…' : index}
+        </text>
+      )}
     </g>
   );
 }

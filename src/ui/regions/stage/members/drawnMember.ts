@@ -1,5 +1,5 @@
 /** Leaves out of a member's view what the current stop does not draw. */
-import type { RoleLabel } from '../../../../view/index.ts';
+import type { MiniLogData, RoleLabel } from '../../../../view/index.ts';
 import { type Drawn, isSimplified } from '../../../core/views/drawnParts.ts';
 import { drawnFill } from '../../log/drawnGrid.ts';
 import type { MemberView } from './memberView.ts';
@@ -12,7 +12,17 @@ export function drawnMember(view: MemberView, drawn: Drawn): MemberView {
     ...((!drawn.votes || (view.role === 'preCandidate' && !drawn.messageLabels)) && { votes: [] }),
     ...(!drawn.values && { followedKey: '' }),
     showsTerm: view.showsTerm && (drawn.terms ?? view.revision !== undefined),
-    cells: view.cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn) })),
+    miniLog: view.miniLog && drawnMiniLog(view.miniLog, drawn),
+  };
+}
+
+/** It leaves out what the Raft log does. */
+function drawnMiniLog({ cells, commitIndex, committedCells }: MiniLogData, drawn: Drawn): MiniLogData {
+  const showsFates = drawn.commit === true && drawn.notes === true;
+  return {
+    cells: cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn), isDoomed: cell.isDoomed && showsFates })),
+    commitIndex,
+    committedCells: drawn.commit && committedCells,
   };
 }
 

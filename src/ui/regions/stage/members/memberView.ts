@@ -12,10 +12,10 @@ import {
   leaderMarkOf,
   type MemberFrame,
   type MembershipStatus,
-  type MiniCell,
+  type MiniLogData,
   memberRevision,
   membershipStatusOf,
-  miniCells,
+  miniLogOf,
   type Role,
   type RoleLabel,
   roleLabelOf,
@@ -50,7 +50,7 @@ export interface MemberView {
   /** That text names a fault. */
   readonly isFaulty: boolean;
   readonly votes: readonly VoteMark[];
-  readonly cells: readonly MiniCell[];
+  readonly miniLog: MiniLogData | undefined;
   readonly followedKey: string;
   readonly value: string | undefined;
   /** A later write of the key has been committed. */
@@ -66,7 +66,8 @@ export interface MemberView {
 
 interface MemberViewOptions {
   readonly key: string;
-  readonly window: readonly number[];
+  /** The number of cells in its mini log; 0 = it has none. */
+  readonly miniCells: number;
   readonly hasRevisions?: boolean;
   readonly hidesNotes?: boolean;
   readonly shaded: boolean;
@@ -91,7 +92,7 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     membership: membershipStatusOf(member),
     catchingUp: options.hidesNotes ? undefined : catchUp(frame, member),
-    cells: miniCells(member, options.window),
+    miniLog: options.miniCells > 0 ? miniLogOf(frame, member, options.miniCells) : undefined,
     followedKey: options.key,
     value: appliedValue(frame, member, options.key).value,
     isValueOld: !options.hidesNotes && isOutdated(frame, member, options.key),

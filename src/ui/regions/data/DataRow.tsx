@@ -1,0 +1,65 @@
+/** One key's row of the table of data. Each cell is a button that opens its member's Store at that key. */
+import { memo } from 'react';
+import { deepEqual, replaceControlChars } from '../../../base/index.ts';
+import type { Messages } from '../../../i18n/index.ts';
+import type { DataCell, DataColumn, DataRow as Row } from '../../../view/index.ts';
+import { ChangeMark } from '../../components/ChangeMark.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { showKeyInStore } from '../../core/storeNavigation.ts';
+import { keyTail } from '../log/cellText.ts';
+import styles from './DataTable.module.css';
+
+interface DataRowProps {
+  readonly row: Row;
+  readonly position: number;
+  readonly columns: readonly DataColumn[];
+  readonly keyChars: number;
+  /** The column that has the table's tab stop, if this row has it. */
+  readonly tabStop: number | undefined;
+  readonly animates: boolean;
+  readonly onFocus: (row: number, column: number) => void;
+}
+
+export const DataRow = memo(function DataRow({ row, position, columns, keyChars, tabStop, animates, onFocus }: DataRowProps) {
+  const app = useApp();
+  const messages = useMessages();
+  const key = replaceControlChars(row.key);
+  return (
+    <tr className={styles.row} data-key={row.key} data-is-in-question={row.isInQuestion || undefined}>
+      <th scope="row" className={styles.key} title={key} translate="no">
+        {keyTail(row.key, keyChars)}
+      </th>
+      {columns.map((column, at) => {
+        const cell = row.cells[at];
+        const { value, note } = wordsOf(messages, column, cell);
+        const label = messages.data.cell(key, column.name, [value, note].filter(Boolean).join(messages.stage.comma));
+        return (
+          <td key={column.member} className={styles.cell} data-walled={column.isWalled || undefined}>
+            <button
+              type="button"
+              tabIndex={at === tabStop ? 0 : -1}
+              aria-label={label}
+              title={label}
+              data-column={column.member}
+              data-state={column.state}
+              data-old={cell?.isOld || undefined}
+              onFocus={() => onFocus(position, at)}
+              onClick={() => showKeyInStore(app, column.member, row.key)}
+            >
+              {value !== '' && <code translate="no">{value}</code>}
+              {note !== '' && <small>{note}</small>}
+              {cell !== undefined && <ChangeMark key={row.key} value={cell.index} animates={animates} />}
+            </button>
+          </td>
+        );
+      })}
+    </tr>
+  );
+}, deepEqual);
+
+/** The user's text and the page's own word are kept apart, so that the value `missing` does not look like a missing key. */
+function wordsOf({ data, stage }: Messages, { state }: DataColumn, cell: DataCell | undefined): Record<'value' | 'note', string> {
+  if (state !== 'running') return { value: '', note: data.states[state] };
+  if (cell?.value === undefined) return { value: '', note: cell?.isOld ? data.missing : data.noKey };
+  return { value: replaceControlChars(cell.value) || '""', note: cell.isOld ? stage.oldValue : '' };
+}

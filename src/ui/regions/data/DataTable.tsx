@@ -1,0 +1,121 @@
+/** The table of data: what each member has applied, for as many keys as fit the box. */
+import { type KeyboardEvent, memo, useCallback, useRef, useState } from 'react';
+import { deepEqual } from '../../../base/index.ts';
+import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQuestion } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { useExampleCalls } from '../../core/hooks.ts';
+import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
+import { useSampledFrame } from '../../core/useSampledFrame.ts';
+import { DataRow } from './DataRow.tsx';
+import styles from './DataTable.module.css';
+import { useTableRoom } from './useTableRoom.ts';
+
+/** By key: the change of the row and of the column. */
+const MOVES: Readonly<Partial<Record<string, readonly [rows: number, columns: number]>>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  Home: [0, Number.NEGATIVE_INFINITY],
+  End: [0, Number.POSITIVE_INFINITY],
+};
+
+/** The characters that fit the column of keys, whose widths are in the style sheet. */
+const KEY_CHARS = { touch: 11, narrow: 14, wide: 22 };
+
+const clamp = (position: number, count: number) => Math.max(0, Math.min(count - 1, position));
+
+/** @param isTouch its rows are high enough for a finger */
+export const DataTable = memo(function DataTable({ isTouch = false }: { readonly isTouch?: boolean }) {
+  const messages = useMessages().data;
+  const box = useRef<HTMLElement>(null);
+  const table = useRef<HTMLTableElement>(null);
+  const { maxRows, isWide } = useTableRoom(box);
+  const exampleCalls = useExampleCalls();
+  const select = useCallback(
+    (frame: Frame) => dataTable(frame, maxRows, keyInQuestion(frame, false, exampleCalls)),
+    [maxRows, exampleCalls],
+  );
+  const { selected: data } = useSampledFrame(select, deepEqual);
+  const { columns, rows } = data;
+  const keyChars = isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow'];
+  const animates = useAnimatesChanges();
+  const [active, setActive] = useState({ row: 0, column: 0 });
+  const tabStop = { row: clamp(active.row, rows.length), column: clamp(active.column, columns.length) };
+  const onFocus = useCallback((row: number, column: number) => setActive({ row, column }), []);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const move = MOVES[event.key];
+    if (move === undefined) return;
+    event.preventDefault();
+    const row = table.current?.tBodies[0]?.children[clamp(tabStop.row + move[0], rows.length)];
+    row?.querySelectorAll('button')[clamp(tabStop.column + move[1], columns.length)]?.focus();
+  };
+
+  return (
+    <section
+      ref={box}
+      className={styles.data}
+      data-region="data"
+      data-is-wide={isWide || undefined}
+      data-is-touch={isTouch || undefined}
+      data-is-too-low={maxRows === 0 || undefined}
+      data-partly-split={data.isPartlySplit || undefined}
+    >
+      {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a WAI-ARIA grid, with arrow keys */}
+      <table ref={table} role="grid" aria-label={messages.label} className={styles.table} onKeyDown={onKeyDown}>
+        <thead>
+          <tr className={styles.row}>
+            <Heading otherKeys={data.otherKeys} differingOtherKeys={data.differingOtherKeys} isWide={isWide} />
+            {columns.map((column) => (
+              <MemberHeader key={column.member} column={column} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, at) => (
+            <DataRow
+              // biome-ignore lint/suspicious/noArrayIndexKey: a row keeps the focus when another key takes its place
+              key={at}
+              row={row}
+              position={at}
+              columns={columns}
+              keyChars={keyChars}
+              tabStop={at === tabStop.row ? tabStop.column : undefined}
+              animates={animates}
+              onFocus={onFocus}
+            />
+          ))}
+        </tbody>
+      </table>
+      {rows.length + data.otherKeys === 0 && <p className={styles.empty}>{messages.empty}</p>}
+    </section>
+  );
+});
+
+/** In a narrow table, the count of the other keys takes the title's place. */
+function Heading({
+  otherKeys,
+  differingOtherKeys,
+  isWide,
+}: Pick<Data, 'otherKeys' | 'differingOtherKeys'> & { readonly isWide: boolean }) {
+  const messages = useMessages().data;
+  return (
+    <th scope="col" className={styles.heading}>
+      {(isWide || otherKeys === 0) && <b>{messages.title}</b>}{' '}
+      {otherKeys > 0 && (
+        <span data-other-keys={otherKeys} data-differs={(differingOtherKeys ?? 0) > 0 || undefined}>
+          {messages.otherKeys(otherKeys, differingOtherKeys)}
+        </span>
+      )}
+    </th>
+  );
+}
+
+function MemberHeader({ column }: { readonly column: DataColumn }) {
+  return (
+    <th scope="col" className={styles.member} data-state={column.state} data-walled={column.isWalled || undefined}>
+      {column.name}
+    </th>
+  );
+}

@@ -1,0 +1,152 @@
+// @vitest-environment happy-dom
+/** What the table of data, the log and the members show while a user types commands. n3 leads. */
+import { act } from 'react';
+import { expect, onTestFinished, test } from 'vitest';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { useShownKey } from '../../../../src/ui/core/followedKey.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { DataTable } from '../../../../src/ui/regions/data/DataTable.tsx';
+import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
+import { miniLogOf } from '../../../../src/view/index.ts';
+import { createTestRoot } from '../../testRoot.ts';
+import { openCluster } from '../headline/typedCluster.ts';
+
+const ShownKey = () => <output>{useShownKey()}</output>;
+
+/** Without a layout, the table has room for three keys. */
+async function open(isFreePlay = true) {
+  const cluster = openCluster(3, { boot: 'etcd' });
+  const { run } = cluster;
+  onTestFinished(run.dispose);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.body.appendChild(document.createElement('div'));
+  const root = createTestRoot(page);
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <ReplicatedLog isFreePlay={isFreePlay} />
+        <DataTable />
+        <ShownKey />
+      </AppProvider>,
+    ),
+  );
+  const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
+  const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
+  return {
+    app,
+    run,
+    all,
+    texts,
+    /** Client N is connected to member N. */
+    type: (line: string, seconds = 0.2, client = 1) => act(() => cluster.type(line, seconds, client)),
+    rows: () =>
+      all('[data-region="data"] tbody tr').map((row) => [...row.children].map(({ textContent }) => textContent).join('|')),
+    press: (key: string) =>
+      act(() => void document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))),
+  };
+}
+
+test('keys differ during a partition, and agree after it', async () => {
+  const { type, rows, texts, all } = await open();
+  for (const line of ['put name etcd', 'put color red', 'put z 1', 'put a 1']) await type(line);
+  expect(rows()).toEqual(['a|1|1|1', 'color|red|red|red', 'z|1|1|1']);
+  expect(texts('[data-other-keys]')).toEqual(['+1 key, equal']);
+
+  await type('fault isolate 2');
+  for (const line of ['put color pink', 'put city Oslo', 'del name']) await type(line);
+  // The columns follow the log's rows, in which n2 comes last.
+  expect(texts('[data-region="data"] thead [data-walled]')).toEqual(['n2']);
+  expect(rows()).toEqual(['city|Oslo|Oslo|missing', 'color|pink|pink|redold', 'name|no key|no key|etcdold']);
+  expect(all('[data-key="color"] button').at(-1)?.getAttribute('aria-label')).toBe('color on n2: red, old');
+  expect(texts('[data-other-keys]')).toEqual(['+2 keys, all equal']);
+
+  await type('get z');
+  expect(rows().map((row) => row.split('|')[0])).toEqual(['city', 'name', 'z']);
+  expect(texts('[data-other-keys]')).toEqual(['+2 keys, 1 differs']);
+
+  await type('fault heal', 1);
+  expect(all('[data-region="data"] :is([data-old], [data-walled], [data-differs])')).toEqual([]);
+});
+
+test('a cell shows nothing that is pending, and says why a member has no value', async () => {
+  const { type, rows } = await open();
+  await type('put a 1');
+  await type('fault stop 1,2');
+  await type('fault wipe 2');
+  await type('put a 2', 0.2, 3);
+  expect(rows()).toEqual(['a|down|wiped|1']);
+});
+
+test('a workload’s keys are only counted, until a command names one', async () => {
+  const { type, rows, run, texts } = await open();
+  await type('put a 1');
+  act(() => void run.act({ type: 'workload', rate: 25, keys: 4, reads: 0 }));
+  await type('get a', 1);
+  expect([rows(), texts('[data-other-keys]')]).toEqual([['a|1|1|1'], ['+4 keys']]);
+  await type('get load/2');
+  expect(rows().map((row) => row.split('|')[0])).toEqual(['a', 'load/2']);
+});
+
+test('the table is one tab stop, and a cell opens its member’s Store at its key', async () => {
+  const { app, type, all, press } = await open();
+  for (const line of ['put a 1', 'put 键 2']) await type(line);
+  act(() => all('[data-region="data"] [tabindex="0"]')[0]?.focus());
+  for (const key of ['ArrowDown', 'End', 'ArrowLeft']) press(key);
+  expect(all('[data-region="data"] [tabindex="0"]')).toEqual([document.activeElement]);
+  act(() => (document.activeElement as HTMLElement).click());
+  expect(app.arrangement.getState()).toMatchObject({
+    view: 'store',
+    storeMember: 2,
+    selectedBar: { key: '\xe9\x94\xae', modRevision: 3 },
+  });
+});
+
+test('the members show another key when theirs is gone', async () => {
+  const { type, texts } = await open();
+  for (const line of ['put color red', 'put a 1', 'del a']) await type(line);
+  expect(texts('output')).toEqual(['color']);
+});
+
+test.each([true, false])('a discarded write stays beside its row until the next action (free play: %s)', async (isFreePlay) => {
+  const { type, all } = await open(isFreePlay);
+  await type('fault isolate 3', 0.01);
+  await type('put x 1', 4, 3);
+  await type('fault heal', 1);
+  const marks = all('[data-discarded]').map((cell) => [cell.parentElement?.dataset.memberRow, cell.title]);
+  expect(marks).toEqual(isFreePlay ? [['3', 'Discarded entry 9: put x 1']] : []);
+  await type('get x');
+  expect(all('[data-discarded]')).toEqual([]);
+});
+
+test('internal entries are one cell, which the arrow keys pass over and a click opens', async () => {
+  const { type, all, texts, press } = await open();
+  await type('fault stop 1,2,3');
+  await type('fault start 1,2,3', 4);
+  await type('put a 1');
+  const row = () => texts('[data-member-row="1"] td[data-member]');
+  expect(row()).toEqual(['start-up', 'term3no-op', 'internal', 'term3a=1']);
+  act(() => all('[data-member-row="1"] td[data-member]').at(-1)?.focus());
+  press('ArrowLeft');
+  expect(document.activeElement?.textContent).toBe('internal');
+  press('ArrowLeft');
+  expect(document.activeElement?.textContent).toBe('term3no-op');
+  act(() => all('[data-member-row="1"] td button').at(-1)?.click());
+  expect(row()).toContain('term3attrs');
+});
+
+test('members show the same indexes, and one that is further behind shows its last entry', async () => {
+  const { type, run } = await open();
+  const endOf = (member: number) => {
+    const frame = run.frame();
+    const { cells, committedCells } = miniLogOf(frame, frame.members[member - 1] ?? expect.fail(), 4);
+    const texts = cells.map(({ fill, index }) => ({ none: '_', omitted: '…' })[fill as string] ?? String(index));
+    return texts.map((text, at) => (at + 1 === committedCells ? `${text}|` : text)).join(' ');
+  };
+  await type('fault isolate 2');
+  await type('put a 1');
+  expect([endOf(1), endOf(2)]).toEqual(['6 7 8 9|', '6 7 8| _']);
+  for (const key of ['b', 'c', 'd']) await type(`put ${key} 1`);
+  await type('fault stop 1');
+  await type('put e 1', 0.2, 3);
+  expect([1, 2, 3].map(endOf)).toEqual(['10 11 12 _', '… 8| _ _', '10 11 12| 13']);
+});
