@@ -193,6 +193,9 @@ export const inspector = {
     lastEntry: 'last entry',
     position: (index: number, term: number) => `${index}, term ${term}`,
     disk: 'Disk',
+    worker: 'Web Worker',
+    runsInWorker: (name: string) =>
+      `${name} runs in a Web Worker of its own, and shares no memory with the other members. A crash terminates that worker. Only what ${name} has synced to its disk survives.`,
     timers: 'Timers',
     electionTimer: 'Election timer',
     heartbeat: 'Next heartbeat',

@@ -149,6 +149,9 @@ export const inspector: typeof english = {
     lastEntry: '最后的条目',
     position: (index, term) => `${index}，任期 ${term}`,
     disk: '磁盘',
+    worker: 'Web Worker',
+    runsInWorker: (name) =>
+      `${name} 运行在独立的 Web Worker 中，与其他节点不共享内存。宕机会终止这个 Worker，只有已落盘的数据能保留下来。`,
     timers: '计时器',
     electionTimer: '选举计时器',
     heartbeat: '下次心跳',

@@ -114,6 +114,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
       rows: packRows(released),
       hash: traceDigest(kernel.hash),
       ...(isAtRowBudget(kernel) && { isAtRowBudget: true }),
+      membersInWorkers: pool.membersInWorkers(),
       ...rest,
     };
   }

@@ -31,6 +31,8 @@ export interface MemberPool {
   digest(member: number): Promise<string>;
   /** Call after page startup: members now boot in workers, and inline members migrate as their workers become ready. */
   startWorkers(): void;
+  /** Ordinals of the members that run in workers of their own. */
+  membersInWorkers(): readonly number[];
 }
 
 /** @param start starts the worker of a member */
@@ -174,6 +176,7 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
       isStartingUp = false;
       startNextWorker();
     },
+    membersInWorkers: () => [...workers.keys()].filter((member) => !inline.has(member)),
     async digest(member) {
       const host = inline.get(member);
       if (host !== undefined) return hostDigest(host);

@@ -177,6 +177,8 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     append(batch) {
       record(recording, batch, batch.now);
       updateTimeline(history, recording);
+      const { membersInWorkers } = batch;
+      if (String(membersInWorkers ?? '') !== String(state().membersInWorkers ?? '')) publisher.update({ membersInWorkers });
       const before = playhead;
       const limit = state().limit ?? limitOf(batch);
       // Nothing is shown while fast-forwarding to `openAt`, because it would only flicker.

@@ -56,6 +56,8 @@ export interface Batch extends Omit<ReleasedOutput, 'rows'> {
   readonly hash: string;
   /** The run has reached its row budget at `now`, and cannot advance any further. */
   readonly isAtRowBudget?: boolean;
+  /** Ordinals of the members that run in workers of their own at `now`. */
+  readonly membersInWorkers?: readonly number[];
 }
 
 interface BusOptions {

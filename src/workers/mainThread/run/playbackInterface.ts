@@ -20,6 +20,8 @@ export interface RunState {
   readonly isPartMissing: boolean;
   /** Set once the run has reached a limit. It then neither advances nor accepts actions; its past can be shown and branched. */
   readonly limit?: RunLimit | undefined;
+  /** Ordinals of the members that run in workers of their own at the latest instant. The others run in the bus, or not at all. */
+  readonly membersInWorkers?: readonly number[] | undefined;
   readonly playing: boolean;
   /** The playhead is at the latest instant. Actions are only possible then. */
   readonly atLive: boolean;

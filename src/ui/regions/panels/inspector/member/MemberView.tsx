@@ -13,11 +13,12 @@ import {
   stopLabelOf,
   termValue,
 } from '../../../../../view/index.ts';
-import { useMessages } from '../../../../core/appContext.tsx';
-import { usePublishedFrame } from '../../../../core/hooks.ts';
+import { useApp, useMessages } from '../../../../core/appContext.tsx';
+import { usePublishedFrame, useRunState } from '../../../../core/hooks.ts';
+import { showMemberInStore } from '../../../../core/storeNavigation.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
-import { Field, Fields, Section } from '../parts/parts.tsx';
+import { Field, Fields, LinkButton, Section } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { ValueField } from '../parts/Value.tsx';
@@ -70,9 +71,11 @@ interface RunningProps {
 
 function RunningMember({ shown, state, playhead }: RunningProps) {
   const { fields, member: texts } = useInspectorTexts();
-  const { stage } = useMessages();
+  const app = useApp();
+  const { stage, data } = useMessages();
   const { member, term, vote, lastIndex, lastTerm } = state;
   const revision = usePublishedFrame((frame) => memberRevision(frame, shown));
+  const hasWorker = useRunState(({ atLive, membersInWorkers = [] }) => atLive && membersInWorkers.includes(member));
   const peers = state.progress.filter((peer) => peer.member !== member);
   const hasFollowers = peers.length > 0;
   const role = state.isLearner ? stage.learner : stage.role[ROLE_OF[state.role]];
@@ -80,6 +83,7 @@ function RunningMember({ shown, state, playhead }: RunningProps) {
     <InspectorView
       title={shown.name}
       subtitle={texts.summary(role, term, state.isPaused)}
+      links={<LinkButton onClick={() => showMemberInStore(app, member)}>{data.openStore(shown.name)}</LinkButton>}
       questions={
         <>
           <WhyLink subject={{ type: 'role', member }} />
@@ -90,6 +94,7 @@ function RunningMember({ shown, state, playhead }: RunningProps) {
         hasFollowers && { id: 'progress', title: texts.progress, content: <ProgressDetails peers={peers} /> },
         { id: 'disk', title: texts.disk, content: <Disk state={state} /> },
         hasFollowers && { id: 'timers', title: texts.timers, content: <Timers state={state} playhead={playhead} /> },
+        hasWorker && { id: 'worker', title: texts.worker, content: <p>{texts.runsInWorker(shown.name)}</p> },
       ]}
     >
       <Removal shown={shown} />
