@@ -51,7 +51,7 @@ async function expectWholeLines(list: Locator): Promise<void> {
 
 /** `releasedHeight` is that of the cluster in release b20cb4c2. */
 const ROOMS = [
-  { presentation: false, windows: [{ size: LAPTOP, outputLines: 10, listLines: 4, releasedHeight: 500 }] },
+  { presentation: false, windows: [{ size: LAPTOP, outputLines: 7, listLines: 3, releasedHeight: 500 }] },
   {
     presentation: true,
     windows: [

@@ -32,10 +32,13 @@ import {
   actionButton,
   backToLiveButton,
   chooseEndpoint,
+  chooseInMemberMenu,
+  closeView,
   memberMenu,
   newSessionButton,
   openConsole,
   openSecondConsole,
+  panel,
   timeline,
 } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
@@ -52,6 +55,15 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
   const { leader, term } = await leaderOf(page);
   const follower = (leader % 5) + 1;
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
+
+  await test.step('the inspector says that a member runs in a Web Worker', async () => {
+    await advanceBy(page, SECOND / 5); // a member moves to its worker with its next message
+    await chooseInMemberMenu(page, follower, 'Inspect');
+    await page.getByRole('button', { name: 'Web Worker' }).click();
+    await expect(panel(page, 'inspector')).toContainText('A crash terminates that worker.');
+    await closeView(page, 'inspector');
+    await page.keyboard.press('Escape');
+  });
 
   await test.step('a third session watches the key through the follower', async () => {
     await openConsole(page);

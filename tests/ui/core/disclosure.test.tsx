@@ -151,6 +151,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['page', 'quorum is 2, cannot commit', 'explanations'],
   ['page', 'cat (stale)', 'outcomes'],
   ['page', 'cell number = term', 'internals'],
+  ['page', 'pet on n3: cat, old', 'outcomes'],
   ['page', /side A|n1, leader/, 'roles'],
   ['page', SWITCH, 'switches'],
   ['title', SWITCH, 'switches'],

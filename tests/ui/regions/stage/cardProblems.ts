@@ -2,7 +2,7 @@
 import { rowWidth } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
 import type { ClientCard } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { MIN_VALUE_SHARE, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { minValueWidth, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   centreOf,
   crossing,
@@ -22,10 +22,10 @@ export function problemsOf(cards: readonly ClientCard[], layout: StageLayout, wa
   return cards.flatMap((card) => {
     const owner = members.find(({ ordinal }) => ordinal === card.view.member);
     const lines = (card.line ?? []).slice(1).map((to, i) => ({ from: card.line?.[i] ?? to, to }));
-    const values = members.flatMap((place) => (layout.hasValues && valueRect(layout, place)) || []);
+    const values = members.flatMap((place) => ((layout.hasValues || layout.hasMiniLog) && valueRect(layout, place)) || []);
     // A line may begin at the edge of its own member's value.
     const own = owner && valueRect(layout, owner);
-    const core = own && grow(rectAround(centreOf(own), { ...own, width: MIN_VALUE_SHARE * own.width }), -1);
+    const core = own && grow(rectAround(centreOf(own), { ...own, width: minValueWidth(layout) }), -1);
     const crossable = values.map((value) => (core && value.x === own?.x && value.y === own.y ? core : value));
     const checks = {
       'is clipped': card.x < 0 || card.y < 0 || card.x + card.width > box.width || card.y + card.height > height,

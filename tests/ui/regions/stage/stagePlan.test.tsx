@@ -33,7 +33,7 @@ const STAGES = [
 ] as const;
 
 const STAGES_PER_RUN = 10;
-const OPTIONS = { hasMiniLogs: false, hasRevisions: false, hasRolesOnly: false, animatesResize: false };
+const OPTIONS = { hasMiniLogs: true, hasRevisions: false, hasRolesOnly: false, animatesResize: false };
 
 /** Each client watches or asks for a lock, at the member with this ordinal. */
 async function runWithClients(count: number, clients: readonly (readonly [member: number, line: string])[]) {
