@@ -14,6 +14,7 @@ import { memberView } from '../../src/ui/regions/stage/members/memberView.ts';
 import { canServe, modelOf, toleranceOf } from '../../src/view/availability/index.ts';
 import { hasExpired, withHeartbeats } from '../../src/view/frame/discreteState.ts';
 import {
+  dataTable,
   explain,
   type Frame,
   followedRange,
@@ -37,8 +38,9 @@ const SELECTORS: Record<string, (frame: Frame) => unknown> = {
   quorumCard: quorumStatusOf,
   now: (frame) => [nowOf(frame), recoveryOf(frame)],
   log: (frame) => [logGrid(frame, { columns: 4, last: undefined }), followedRange(frame, 3)],
+  data: (frame) => dataTable(frame, 3, 'x'),
   stage: (frame) => [
-    frame.members.map((member) => memberView(frame, member, { key: 'x', window: [], shaded: false, roleText: String })),
+    frame.members.map((member) => memberView(frame, member, { key: 'x', miniCells: 4, shaded: false, roleText: String })),
     frame.islands.map((island) => islandAbility(frame, island)),
     pageSentences(frame, ['call', 'refusal', 'repair']),
   ],

@@ -106,7 +106,7 @@ function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messa
   const roleText = (role: Parameters<typeof roleLabel>[0]) => roleLabel(role, messages.stage);
   const members = frame.members
     .filter(isPresent)
-    .map((member) => memberView(frame, member, { key, window: [], shaded: false, roleText }));
+    .map((member) => memberView(frame, member, { key, miniCells: 0, shaded: false, roleText }));
   return (
     <>
       <MessagesProvider messages={messages}>

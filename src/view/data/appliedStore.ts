@@ -44,7 +44,7 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
   return valueIn(storeOf(frame, member), key);
 }
 
-/** Whether another member has applied a later write of the key, even one of the same value. A key that both lack is not outdated. */
+/** Whether another member has applied a later write of the key, even of the same value. A key that both lack is not outdated. */
 export function isOutdated(frame: Frame, member: MemberFrame, key: string): boolean {
   if (member.former !== undefined) return false;
   const own = appliedValue(frame, member, key);

@@ -11,7 +11,7 @@ function shown(terms: string, commit: number, last = COLUMNS, overrides: Partial
   const row = grid.groups[0]?.rows[0];
   if (row === undefined) throw new Error('no row');
   const columns = Array.from({ length: COLUMNS }, () => ({ width: 20, chars: 0 }));
-  return { row, layout: { first: grid.first, last: grid.last, columns, font: 12, cellsAt: 0 } };
+  return { row, layout: { first: grid.first, last: grid.last, columns, font: 12, commitWidth: 0, cellsAt: 0 } };
 }
 
 /** The motion after a sequence of renders: each moving index with the term that it lost, and the marker's glide. */

@@ -99,7 +99,7 @@ async function draw(scene: Scene): Promise<string> {
             <MotionConfig skipAnimations>
               <PageDisclosure>
                 <DrawnParts>
-                  <Stage hasMiniLogs={screen === 'phone'} />
+                  <Stage hasMiniLogs />
                 </DrawnParts>
               </PageDisclosure>
             </MotionConfig>
