@@ -55,10 +55,10 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await expect(nowRow(page)).toContainText(`${texts.atLive} ${texts.now.leads(`n${leader}`, term, true)}`);
   await expectAccessibleInBothThemes(page, '[data-region="changes"]');
 
-  await test.step('a projector shows five rows and Now, also above two consoles', async () => {
+  await test.step('a projector shows two rows and Now, also above two consoles', async () => {
     for (const isSplit of [false, true]) {
       if (isSplit) await splitConsole(page);
-      for (const row of [rows(page).nth(-5), rows(page).last(), nowRow(page)]) await expectWhole(row);
+      for (const row of [rows(page).nth(-2), rows(page).last(), nowRow(page)]) await expectWhole(row);
     }
   });
 
@@ -84,7 +84,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   });
 
   await test.step('new rows move nothing under the pointer', async () => {
-    const pointed = rows(page).nth((await rows(page).count()) - 4);
+    const pointed = rows(page).nth((await rows(page).count()) - 2);
     await pointed.hover();
     const before = await pointed.boundingBox();
     await restartFollower(page, 1);

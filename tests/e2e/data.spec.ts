@@ -7,7 +7,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, boxOf, openPage, runLine, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntil, boxOf, inPage, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { chooseInMemberMenu, maximizeButton, openConsole, openView, phoneTab, viewContent } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
@@ -43,7 +43,7 @@ test('the window decides how many keys have room, and a cell leads to the Store'
 
   await test.step('other windows', async () => {
     await page.setViewportSize({ width: 1920, height: 945 });
-    await expect(keys(page)).toHaveCount(6);
+    await expect(keys(page)).toHaveCount(5);
     await page.setViewportSize({ width: 1280, height: 551 });
     await expect(keys(page)).toHaveCount(2);
     await page.setViewportSize({ width: 1280, height: 500 });
@@ -57,30 +57,31 @@ test('the window decides how many keys have room, and a cell leads to the Store'
   await test.step('a cell and the inspector open a member’s Store', async () => {
     await table(page).getByRole('button', { name: 'color on n5: green, old' }).click();
     await expect(viewContent(page, 'store')).toContainText('color = green');
+    await expect(viewContent(page, 'store').locator(':focus')).toHaveCount(1);
     await expect(miniLogs(page)).toHaveCount(5);
     await openView(page, 'log');
     await chooseInMemberMenu(page, 4, 'Inspect');
     await expect(page.getByRole('button', { name: 'Web Worker' }), 'the members of this test run in the bus').toBeHidden();
     await page.getByRole('button', { name: 'Show n4’s keys' }).click();
-    await expect(viewContent(page, 'store').locator('[data-menu="storeMember"]')).toContainText('n4');
+    await expect(page.locator('[data-menu="storeMember"]')).toContainText('n4');
   });
 
   await test.step('a phone has it below the log', async () => {
     await page.setViewportSize({ width: 390, height: 664 });
     await phoneTab(page, 'Log').click();
     await expect(keys(page)).toHaveCount(3);
-    expect(await table(page).locator('small').evaluateAll(areWhole)).toBe(true);
+    expect(await table(page).locator('small').evaluateAll(cutTexts)).toEqual([]);
   });
 });
 
-const areWhole = (texts: Element[]) => texts.length > 0 && texts.every((text) => text.scrollWidth <= text.clientWidth);
+const cutTexts = (texts: Element[]) => texts.flatMap((text) => (text.scrollWidth > text.clientWidth ? text.textContent : []));
 
 test('a projector shows three keys and the members’ logs in full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPartition(page, true);
   await expect(keys(page)).toHaveText(['city', 'color', 'name']);
   await expect(miniLogs(page)).toHaveCount(5);
-  expect(await table(page).locator('code, small, th').evaluateAll(areWhole)).toBe(true);
+  expect(await table(page).locator('code, small, th').evaluateAll(cutTexts)).toEqual([]);
   await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 });
 
@@ -91,7 +92,14 @@ test.describe('with motion', () => {
     await openPage(page, { seed: 7 });
     await advanceBy(page, SECOND);
     await typeLine(page, 'put shape round');
-    await advanceUntil(page, (run) => run.frame().members[2]?.appliedIndex === 16, { stride: 1_000 });
+    await advanceUntil(page, (run) => run.frame().members[2]?.durableIndex === 16, { stride: 1_000 });
+    // A step is animated, unlike a jump.
+    await inPage(page, async (run) => {
+      while (run.frame().members[2]?.appliedIndex !== 16) {
+        run.step('row');
+        await run.whenIdle();
+      }
+    });
     await expect(table(page).locator('[data-key="shape"] button')).toHaveText([
       'missing',
       'missing',

@@ -115,7 +115,7 @@ test('a drag follows only its own pointer, and can be cancelled', async ({ page 
   await test.step('a finger pans the log, and Esc returns its scrollbar', async () => {
     const log = page.locator('[data-region="log"]');
     // The start-up entries do not fit once they are opened.
-    await log.getByRole('gridcell').first().click();
+    await log.getByRole('button', { name: 'start-up' }).first().click();
     const firstIndex = async () => Number(await log.getAttribute('data-first'));
     await expect.poll(firstIndex).toBe(1);
     const cells = await placeOf(log.getByRole('grid'));

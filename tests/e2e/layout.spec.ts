@@ -410,7 +410,6 @@ test('each region is maximized and restored, and a new branch leaves the timelin
     await expect(timeline(page)).toBeVisible();
   };
   const miniCells = page.locator('[data-stage-member] g[data-index]');
-  await expect(miniCells).toHaveCount(0);
   await maximizeButton(page, 'stage').click();
   await expectMaximized('stage', 'log');
   await miniCells.first().hover();

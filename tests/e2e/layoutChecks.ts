@@ -78,9 +78,6 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       };
       const root = document.getElementById('root');
       if (root === null) throw new Error('there is no page');
-      const regions = [...root.querySelectorAll('[data-region]:not([data-region] *)')]
-        .filter(isVisible)
-        .map((element) => boxOf(element.getAttribute('data-region') ?? '', element.getBoundingClientRect()));
       const isScrolledIntoView = (element: Element) => {
         const { top, bottom } = element.getBoundingClientRect();
         for (let each = element.parentElement; each !== null; each = each.parentElement) {
@@ -90,6 +87,9 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         }
         return true;
       };
+      const regions = [...root.querySelectorAll('[data-region]:not([data-region] *)')]
+        .filter((element) => isVisible(element) && isScrolledIntoView(element))
+        .map((element) => boxOf(element.getAttribute('data-region') ?? '', element.getBoundingClientRect()));
       // Annotation pins lie on the scrubber by design.
       const targets = [...root.querySelectorAll('button:not([data-mark]), input, [role="slider"], [data-wall] [role="button"]')]
         .filter((element) => isVisible(element) && isScrolledIntoView(element))
@@ -228,7 +228,9 @@ function violationsOf(
     'regions are inside the window': outside(measured.regions, size),
     'regions do not overlap': overlaps(measured.regions, 1),
     'controls do not overlap': overlaps(measured.targets, 1),
-    'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells], TOLERANCE),
+    'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells], TOLERANCE).filter(
+      (overlap) => !/^(\d+|…) and entry /.test(overlap), // a cell of a mini log contains its index
+    ),
     'labels do not overlap members': onDiscs(measured.discs, [...measured.texts, ...measured.cells], RING_TOLERANCE),
     'no text is clipped': measured.clipped,
     'no text is too small': measured.small,

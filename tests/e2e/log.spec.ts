@@ -35,7 +35,7 @@ test('Figure 7', async ({ page }) => {
     /** The indexes in the image, from the log's header row. */
     const exportedIndexes = async () => {
       const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
-      const header = />Index<(.*?)>commit</s.exec(await readFile(await download.path(), 'utf8'))?.[1] ?? '';
+      const header = />commit index<(.*?)>[a-zA-Z]/s.exec(await readFile(await download.path(), 'utf8'))?.[1] ?? '';
       return [...header.matchAll(/>(\d+)</g)].map(([, index]) => Number(index));
     };
     await openShare(page);

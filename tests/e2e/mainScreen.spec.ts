@@ -49,13 +49,13 @@ async function expectWholeLines(list: Locator): Promise<void> {
   await expect.poll(slicedTexts).toEqual([]);
 }
 
-/** `releasedHeight` is that of the cluster in release b20cb4c2. */
+/** `listLines` does not count Now. `releasedHeight` is that of the cluster in release b20cb4c2. */
 const ROOMS = [
-  { presentation: false, windows: [{ size: LAPTOP, outputLines: 7, listLines: 3, releasedHeight: 500 }] },
+  { presentation: false, windows: [{ size: LAPTOP, outputLines: 7, listLines: 2, releasedHeight: 500 }] },
   {
     presentation: true,
     windows: [
-      { size: { width: 1280, height: 720 }, outputLines: 7, listLines: 4, releasedHeight: 534 },
+      { size: { width: 1280, height: 720 }, outputLines: 7, listLines: 2, releasedHeight: 534 },
       { size: { width: 1280, height: 551 }, outputLines: 4, listLines: 2, releasedHeight: 396 },
     ],
   },

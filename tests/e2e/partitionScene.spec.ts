@@ -20,7 +20,7 @@ import {
   prompt,
   SECOND,
 } from './helpers.ts';
-import { actionButton, openSideConsoles } from './navigation.ts';
+import { actionButton, moreLinesButton, openSideConsoles } from './navigation.ts';
 
 for (const [name, viewport, presentation] of [
   ['projector', { width: 1280, height: 720 }, true],
@@ -60,7 +60,9 @@ for (const [name, viewport, presentation] of [
       await expect(stored).toContainText(ENGLISH.clientName(2, 'start'));
       await expect(stored).toBeInViewport({ ratio: 0.95 });
       await advanceUntilAnswered(page, 6 * SECOND);
-      await expect(consoles.locator('[data-kind="hint"]')).toBeInViewport({ ratio: 0.95 });
+      // The error and its hint are longer than a narrow pane, which offers the rest.
+      await expect(consoles.locator('[data-kind="hint"]')).toBeInViewport({ ratio: 0.7 });
+      await expect(moreLinesButton(page)).toBeVisible();
       await expect(consoles.locator('[data-line]', { hasText: 'Error: context deadline' })).toBeInViewport({ ratio: 0.9 });
       await expect(consoles.getByRole('button', { name: /Go code|Inspect/ })).toHaveCount(0);
     }

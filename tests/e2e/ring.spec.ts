@@ -132,7 +132,7 @@ test('a hint gives way to a tooltip, and "Waits for Play" goes once a request ha
   const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
   await link.focus();
   await expect(page.locator('[data-first-run-hint="cut"]')).toHaveCount(1);
-  await link.hover();
+  await link.hover({ force: true }); // another link may cross its middle
   await expect(page.getByRole('tooltip')).toBeVisible();
   await expect(page.locator('[data-first-run-hint="cut"]')).toHaveCount(0);
 });

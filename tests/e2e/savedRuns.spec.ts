@@ -121,6 +121,6 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   const faces = await svgPage.evaluate(
     'document.fonts.ready.then((fonts) => [...fonts].map((face) => face.family + " " + face.status).sort())',
   );
-  expect(faces).toEqual(['Inter loaded']);
+  expect(faces).toEqual(['Inter loaded', 'JetBrains Mono loaded']);
   expect(requested.filter((url) => !url.startsWith('data:'))).toEqual([svgPage.url()]);
 });

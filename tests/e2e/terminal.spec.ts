@@ -35,7 +35,7 @@ test('a tall answer rests at its command, and an error stays with its hint', asy
   await openPage(page);
   await advanceUntilAnswered(page);
   await runLine(page, 'get color');
-  await runLine(page, 'member list -w table');
+  await runLine(page, 'endpoint status -w table');
   await expectWhole(lastOf(page, 'echo'));
   await expectWhole(lastOf(page, 'stdout'));
   await expect(moreLinesButton(page)).toBeHidden();

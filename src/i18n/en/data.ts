@@ -5,7 +5,7 @@ const keys = (count: number) => `+${count} ${count === 1 ? 'key' : 'keys'}`;
 export const data = {
   title: 'Data',
   label: 'Data on each member',
-  empty: 'No keys yet. Each put adds its key here.',
+  empty: 'There are no keys. A put adds its key here.',
   noKey: 'no key',
   /** The member lacks a key that another member has. */
   missing: 'missing',

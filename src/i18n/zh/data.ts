@@ -4,7 +4,7 @@ import type { data as english } from '../en/data.ts';
 export const data: typeof english = {
   title: '数据',
   label: '各节点的数据',
-  empty: '还没有 key。put 之后会显示在这里。',
+  empty: '当前没有 key。put 写入的 key 会显示在这里。',
   noKey: '无此 key',
   missing: '缺失',
   states: { down: '未运行', wiped: '已清空', notStarted: '未启动' },

@@ -24,7 +24,7 @@ export function showCallInStore({ arrangement }: AppServices, call: number): voi
 }
 
 export function showMemberInStore({ arrangement }: AppServices, member: number): void {
-  arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: undefined, storeMember: member, focusTarget: 'bar' });
+  arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, storeMember: member, focusTarget: 'bar' });
   arrangement.dispatch({ type: 'showRegion', region: 'store' });
 }
 

@@ -9,6 +9,8 @@ import { committedTerm } from './entryFate.ts';
 
 /** Runs are searched for among this many committed entries. */
 const LOOKBACK = 100;
+/** A log up to this length fits anyway, and the terms of its no-ops may be the subject, as in the paper's Figure 8. */
+const SHORT_LOG = 8;
 
 /**
  * The runs of two or more internal entries that look the same in every member's row, in ascending order. The no-op of the newest
@@ -19,6 +21,7 @@ const LOOKBACK = 100;
  */
 export function internalRuns(frame: Frame, after: number, kept: readonly number[]): readonly IndexRange[] {
   const end = frame.highestCommitIndex;
+  if (end <= SHORT_LOG) return [];
   const newestTerm = committedTerm(frame, end);
   const members = frame.members.filter(isPresent);
   const isFoldable = (index: number) => {

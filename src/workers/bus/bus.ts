@@ -109,12 +109,13 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
     if (problem !== undefined) throw new Error(problem);
     await advanceKernel(kernel, request.until, request.stop);
     const { rows: released, ...rest } = takeReleased(kernel);
+    const membersInWorkers = pool.membersInWorkers();
     return {
       now: kernel.now,
       rows: packRows(released),
       hash: traceDigest(kernel.hash),
       ...(isAtRowBudget(kernel) && { isAtRowBudget: true }),
-      membersInWorkers: pool.membersInWorkers(),
+      ...(membersInWorkers.length > 0 && { membersInWorkers }),
       ...rest,
     };
   }

@@ -151,7 +151,6 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['page', 'quorum is 2, cannot commit', 'explanations'],
   ['page', 'cat (stale)', 'outcomes'],
   ['page', 'cell number = term', 'internals'],
-  ['page', 'pet on n3: cat, old', 'outcomes'],
   ['page', /side A|n1, leader/, 'roles'],
   ['page', SWITCH, 'switches'],
   ['title', SWITCH, 'switches'],
@@ -307,17 +306,18 @@ test('a question hides its answer in the render that shows it', async () => {
 test.each([
   ['question', ask],
   ['challenge', challenge],
-])('a %s hides the row of phases and the tally', async (_, begin) => {
+])('a %s hides the row of phases, the tally and the table of data', async (_, begin) => {
   const app = await openCluster();
   const consoles = consolesOf(app).getState();
   for (const line of ['fault isolate 2', 'put pet fox --endpoints=n1:2379']) {
     consoles.submit(consoles.activateIdle(), line);
     await pass(app, 0.1);
   }
+  await whenPainted();
   const read = showPage(app);
-  expect((await read()).match(/data-(phases|tally)=/g)).toHaveLength(2);
+  expect((await read()).match(/data-(phases=|tally=|region="data")/g)).toHaveLength(3);
   await begin(app);
-  expect(await read()).not.toMatch(/data-(phases|tally)=/);
+  expect(await read()).not.toMatch(/data-(phases=|tally=|region="data")/);
 });
 
 test.each(['scrubber', 'timeline', 'events', 'history'] as const)(

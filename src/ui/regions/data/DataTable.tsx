@@ -93,12 +93,10 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   );
 });
 
+type HeadingProps = Pick<Data, 'otherKeys' | 'differingOtherKeys'> & { readonly isWide: boolean };
+
 /** In a narrow table, the count of the other keys takes the title's place. */
-function Heading({
-  otherKeys,
-  differingOtherKeys,
-  isWide,
-}: Pick<Data, 'otherKeys' | 'differingOtherKeys'> & { readonly isWide: boolean }) {
+function Heading({ otherKeys, differingOtherKeys, isWide }: HeadingProps) {
   const messages = useMessages().data;
   return (
     <th scope="col" className={styles.heading}>

@@ -9,7 +9,7 @@ export function BackToStore({ term, index }: { readonly term: number; readonly i
   const app = useApp();
   const { back } = useMessages().storeDetails.version;
   const revision = useFrame((frame) => revisionOfEntry(frame, term, index));
-  const hasBar = useArrangement((shown) => shown.selectedBar?.modRevision === revision);
+  const hasBar = useArrangement((shown) => revision > 0 && shown.selectedBar?.modRevision === revision);
   if (!hasBar) return undefined;
   return (
     <button type="button" className={styles.back} onClick={() => showRevisionInStore(app, revision)}>

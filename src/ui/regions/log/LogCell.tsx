@@ -84,7 +84,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       {...lookAttributes(cell, column.chars)}
     >
       {foldsEntries ? (
-        <FoldButton first={column.foldsFrom ?? 1} last={cell.index} tabIndex={tabIndex} />
+        <FoldButton column={column} last={cell.index} tabIndex={tabIndex} />
       ) : (
         <CellContent
           key={cell.term}
@@ -99,10 +99,11 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   );
 }, rendersSame);
 
-function FoldButton({ first, last, tabIndex }: Readonly<Record<'first' | 'last' | 'tabIndex', number>>) {
+type FoldButtonProps = Readonly<{ column: LogColumn; last: number; tabIndex: number }>;
+
+function FoldButton({ column: { foldsFrom = 1, isStartUp }, last, tabIndex }: FoldButtonProps) {
   const { log } = useMessages();
-  const isStartUp = first === 1;
-  const title = isStartUp ? log.openStartUp(last) : log.openInternal(first, last);
+  const title = isStartUp ? log.openStartUp(last) : log.openInternal(foldsFrom, last);
   return (
     <button type="button" className={styles.fold} tabIndex={tabIndex} title={title}>
       {isStartUp ? log.startUp : log.internal}

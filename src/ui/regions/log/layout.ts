@@ -88,8 +88,9 @@ export interface LogColumn {
   readonly width: number;
   /** Characters in a cell's line of text; 0 = it has none. */
   readonly chars: number;
-  /** It also stands for the entries from this index on. They are those of start-up if that is 1. */
+  /** It also stands for the entries from this index on. */
   readonly foldsFrom?: number;
+  readonly isStartUp?: boolean;
   /** A later column stands for it, so it has no width and no cells. */
   readonly isFolded?: boolean;
   /** The headline names its entry, so it has a text even where the picture leaves out those of internal entries. */
@@ -196,7 +197,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const columns = indexesOf(window).map((index): LogColumn => {
     const fold = foldAt(index);
     if (fold !== undefined && index < Math.min(fold.last, window.last)) return { width: 0, chars: 0, isFolded: true };
-    if (fold !== undefined) return { width: FOLD_COLUMN * font, chars: 0, foldsFrom: fold.first };
+    if (fold !== undefined) return { width: FOLD_COLUMN * font, chars: 0, foldsFrom: fold.first, isStartUp: index === startUp };
     const chars = wide.get(index);
     if (chars === undefined) return { width: pitch, chars: 0 };
     return { width: textPitch(font, term, chars), chars, isNamed: namesAnyKind && named.includes(index) };

@@ -72,6 +72,11 @@ export function LiveStoreChart() {
     grid.focus({ preventScroll: true });
     dispatch({ type: 'set', focusTarget: undefined });
   };
+  // A grid that appears later must not take the focus from the console.
+  const hasNoGrid = data !== undefined && (!data.isUp || data.rowCount === 0);
+  useEffect(() => {
+    if (takesFocus && hasNoGrid) dispatch({ type: 'set', focusTarget: undefined });
+  }, [takesFocus, hasNoGrid, dispatch]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the time matters only when a countdown shows another second
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);

@@ -99,7 +99,9 @@ test('in Simple, every row keeps the view, opens what it says, and its commands 
   for (const { ids, opens } of ROWS) {
     const row = `row ${ids[0]}`;
     const { line, view, ends, prints, seconds = 0.3 } = await expectOpened(app, ids[0], false);
-    expect.soft(layoutOf(app), row).toEqual({ text: 'task', hasPanels: false, hasLog: view === 'log' });
+    const isAboutAllKeys = ids[0] === 13;
+    expect.soft(layoutOf(app), row).toEqual({ text: 'task', hasPanels: false, hasLog: view === 'log' || isAboutAllKeys });
+    expect.soft(app.arrangement.getState().hasData, row).toBe(isAboutAllKeys);
     if (line !== undefined) {
       const { run } = app.runs.getState();
       const { panelMember: member, subject } = app.arrangement.getState();

@@ -20,7 +20,8 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const isProjected = useArrangement((shown) => shown.isProjected);
   const layout = useArrangement((shown) => shown.desktop);
   const requested = useArrangement((shown) => shown.requested);
-  const dataRows = useArrangement(({ hasData, desktop }) => (hasData ? desktop.dataRows : 0));
+  // A note hides the table, but must not change the console's height.
+  const dataRows = useArrangement(({ hasData, isFreePlay, desktop }) => (hasData || isFreePlay ? desktop.dataRows : 0));
   const { quickActions } = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
   const isHeadlineInText = layout.text !== undefined && layout.grid !== 'maximized';

@@ -169,7 +169,7 @@ export const INTRODUCTION: readonly Section[] = [
         'Each member has a full replica, so adding members does not add capacity.',
         '每个节点都保存完整副本，所以增加节点并不能扩大容量。',
       ),
-      opens: { puts: [['color', 'red']], commands: ['put name etcd'], showsData: true },
+      opens: { commands: ['put name etcd'], showsData: true },
     },
   ]),
 ];
