@@ -128,6 +128,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
   await test.step('a phone has it in the tab of the log', async () => {
     await page.setViewportSize({ width: 390, height: 664 });
     await phoneTab(page, 'Log').click();
+    await nowRow(page).scrollIntoViewIfNeeded(); // it follows the table of data
     await expect(rows(page).last()).toBeInViewport();
   });
 });

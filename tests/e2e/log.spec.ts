@@ -35,8 +35,13 @@ test('Figure 7', async ({ page }) => {
     /** The indexes in the image, from the log's header row. */
     const exportedIndexes = async () => {
       const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
-      const header = />commit index<(.*?)>[a-zA-Z]/s.exec(await readFile(await download.path(), 'utf8'))?.[1] ?? '';
-      return [...header.matchAll(/>(\d+)</g)].map(([, index]) => Number(index));
+      const [, afterLabel = ''] = (await readFile(await download.path(), 'utf8')).split('>commit index<');
+      const numbers = [...afterLabel.matchAll(/>(\d+)</g)].map(([, number]) => Number(number));
+      // The first row's commit index ends the sequence.
+      return numbers.slice(
+        0,
+        numbers.findIndex((number, at) => number !== (numbers[0] ?? 0) + at),
+      );
     };
     await openShare(page);
     await page.getByRole('button', { name: 'Export image' }).click();

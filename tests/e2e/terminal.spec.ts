@@ -32,10 +32,11 @@ const expectWhole = (line: Locator) => expect(line).toBeInViewport({ ratio: 0.98
 const viewOf = (page: Page, rows = '[role="log"] [data-line]') => page.evaluate(settledView, rows);
 
 test('a tall answer rests at its command, and an error stays with its hint', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 830 }); // the console has room for a table of five members
   await openPage(page);
   await advanceUntilAnswered(page);
   await runLine(page, 'get color');
-  await runLine(page, 'endpoint status -w table');
+  await runLine(page, 'member list -w table');
   await expectWhole(lastOf(page, 'echo'));
   await expectWhole(lastOf(page, 'stdout'));
   await expect(moreLinesButton(page)).toBeHidden();

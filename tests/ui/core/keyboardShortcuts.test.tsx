@@ -46,6 +46,9 @@ it('leaves other keys to a field, to an element that uses them, and to the brows
       <div role="tab" tabIndex={0} onKeyDown={(event) => event.preventDefault()} />
     </>,
   );
+  // A click in an earlier file would leave the arrow keys to playback.
+  press('Tab');
+  document.querySelector('button')?.focus();
   expect([press('PageDown'), press('Enter'), press('ArrowRight', 'button')].flat()).toEqual([
     'classNext',
     'notesReveal',
