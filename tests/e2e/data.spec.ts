@@ -110,5 +110,10 @@ test.describe('with motion', () => {
     await expect(table(page).locator('[data-key="shape"] button:has([data-just-changed])')).toHaveAttribute('data-column', '3');
     await expect(page.locator('[data-member-row="3"] [data-commit]:has([data-just-changed])')).toHaveText('16');
     await expect(page.locator('[data-stage-member="3"] [data-commit-bar="16"]')).toHaveAttribute('data-slides');
+    // A mark that has faded must not start again when a partition moves its column.
+    await page.evaluate(() => {
+      for (const mark of document.querySelectorAll('[data-just-changed]')) mark.getAnimations()[0]?.finish();
+    });
+    await expect(page.locator('[data-just-changed]:not([hidden])')).toHaveCount(0);
   });
 });

@@ -217,7 +217,7 @@ export const stage = {
   /** The same, if another member has applied a write of it. */
   missingKey: (key: string) => `${key} is missing`,
   /** Where the key does not fit. */
-  noValue: 'not set',
+  noValue: 'no key',
   timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,
   preVoteSetting: (isOn: boolean) => `PreVote: ${isOn ? 'on' : 'off'}`,
   elapsed: (duration: string, action: string) => `${duration} since ${action}`,

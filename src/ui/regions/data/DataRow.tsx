@@ -6,7 +6,7 @@ import type { DataCell, DataColumn, DataRow as Row } from '../../../view/index.t
 import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { showKeyInStore } from '../../core/storeNavigation.ts';
-import { keyTail } from '../log/cellText.ts';
+import { keyEnds, keyTail } from '../log/cellText.ts';
 import styles from './DataTable.module.css';
 
 interface DataRowProps {
@@ -20,6 +20,9 @@ interface DataRowProps {
   readonly onFocus: (row: number, column: number) => void;
 }
 
+/** The key of a lock or an election ends in a lease ID, so its name is at its start. */
+const LOCK_KEY = /\/[0-9a-f]{12,16}$/;
+
 export const DataRow = memo(function DataRow({ row, position, columns, keyChars, tabStop, animates, onFocus }: DataRowProps) {
   const app = useApp();
   const messages = useMessages();
@@ -27,7 +30,7 @@ export const DataRow = memo(function DataRow({ row, position, columns, keyChars,
   return (
     <tr className={styles.row} data-key={row.key} data-is-in-question={row.isInQuestion || undefined}>
       <th scope="row" className={styles.key} title={key} translate="no">
-        {keyTail(row.key, keyChars)}
+        {LOCK_KEY.test(row.key) ? keyEnds(row.key, keyChars) : keyTail(row.key, keyChars)}
       </th>
       {columns.map((column, at) => {
         const cell = row.cells[at];

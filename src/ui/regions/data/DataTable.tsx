@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, useCallback, useRef, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQuestion } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { columnCount } from '../../core/format/textWidth.ts';
 import { useExampleCalls } from '../../core/hooks.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useSampledFrame } from '../../core/useSampledFrame.ts';
@@ -21,7 +22,7 @@ const MOVES: Readonly<Partial<Record<string, readonly [rows: number, columns: nu
 };
 
 /** The characters that fit the column of keys, whose widths are in the style sheet. */
-const KEY_CHARS = { touch: 11, narrow: 14, wide: 22 };
+const KEY_CHARS = { short: 7, touch: 11, narrow: 14, wide: 22 };
 
 const clamp = (position: number, count: number) => Math.max(0, Math.min(count - 1, position));
 
@@ -39,6 +40,8 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   const { selected: data } = useSampledFrame(select, deepEqual);
   const { columns, rows } = data;
   const keyChars = isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow'];
+  // The values get the room that neither the keys nor the count of other keys need.
+  const hasShortKeys = data.otherKeys === 0 && rows.every(({ key }) => columnCount(key) <= KEY_CHARS.short);
   const animates = useAnimatesChanges();
   const [active, setActive] = useState({ row: 0, column: 0 });
   const tabStop = { row: clamp(active.row, rows.length), column: clamp(active.column, columns.length) };
@@ -58,6 +61,7 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
       className={styles.data}
       data-region="data"
       data-is-wide={isWide || undefined}
+      data-has-short-keys={hasShortKeys || undefined}
       data-is-touch={isTouch || undefined}
       data-is-too-low={maxRows === 0 || undefined}
       data-partly-split={data.isPartlySplit || undefined}

@@ -87,6 +87,13 @@ test('a workload’s keys are only counted, until a command names one', async ()
   expect(rows().map((row) => row.split('|')[0])).toEqual(['a', 'load/2']);
 });
 
+test('a long key keeps its end, and the key of a lock also its name', async () => {
+  const { type, texts } = await open();
+  await type('put /cron/jobs/nightly/backup-database 1');
+  await type('put nightly-backup/27789b76daa80005 1');
+  expect(texts('[data-region="data"] tbody th')).toEqual(['…ghtly/backup-database', 'nightly-backu…daa80005']);
+});
+
 test('the table is one tab stop, and a cell opens its member’s Store at its key', async () => {
   const { app, type, all, press } = await open();
   for (const line of ['put a 1', 'put 键 2']) await type(line);

@@ -111,13 +111,14 @@ export function minValueWidth(sizes: MemberSizes): number {
  * The distance from a member's centre at which a line leaves its value, or the word above one that is down; 0 if it misses them.
  */
 export function labelDepth(layout: RingLayout, member: number, ux: number, uy: number): number {
-  const value = layout.hasValues || layout.hasMiniLog ? valueRect(layout, { x: 0, y: 0 }) : undefined;
   // Lost messages end at a member that is down, and would hide its word.
   const hasWord = layout.down?.includes(member) && layout.detail !== 'none';
+  const place = valueRect(layout, { x: 0, y: 0 });
+  const drawnHeight = miniLogHeight(layout) + (layout.hasValues && !hasWord ? valueHeight(layout) : 0);
   const [width, end] =
     uy < 0
       ? [4 * layout.smallFontSize + layout.glyph, hasWord ? layout.radius + roleLineHeight(layout) + layout.glyph / 2 : 0]
-      : [minValueWidth(layout), value && (layout.hasMiniLog || !hasWord) ? value.y + value.height : 0];
+      : [minValueWidth(layout), place && drawnHeight > 0 ? place.y + drawnHeight : 0];
   const depth = Math.min(end / Math.abs(uy), width / 2 / Math.abs(ux));
   return depth * Math.abs(uy) > 0.8 * layout.radius ? depth : 0;
 }
