@@ -2,7 +2,7 @@
 import { rowWidth } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
 import type { ClientCard } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { minValueWidth, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { miniLogHeight, minValueWidth, valueRect } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
 import {
   centreOf,
   crossing,
@@ -23,8 +23,9 @@ export function problemsOf(cards: readonly ClientCard[], layout: StageLayout, wa
     const owner = members.find(({ ordinal }) => ordinal === card.view.member);
     const lines = (card.line ?? []).slice(1).map((to, i) => ({ from: card.line?.[i] ?? to, to }));
     const values = members.flatMap((place) => ((layout.hasValues || layout.hasMiniLog) && valueRect(layout, place)) || []);
-    // A line may begin at the edge of its own member's value.
-    const own = owner && valueRect(layout, owner);
+    // A line may begin at the edge of its own member's value, or of its mini log if no value is drawn.
+    const reserved = owner && valueRect(layout, owner);
+    const own = reserved && (layout.hasValues ? reserved : { ...reserved, height: miniLogHeight(layout) });
     const core = own && grow(rectAround(centreOf(own), { ...own, width: minValueWidth(layout) }), -1);
     const crossable = values.map((value) => (core && value.x === own?.x && value.y === own.y ? core : value));
     const checks = {
