@@ -47,6 +47,8 @@ async function expectReadableChallenge(page: Page, id: string): Promise<void> {
     if (id === 'L24') await expect(page.locator('[data-region="store"]')).toContainText(/create(_revision)? 3/);
   }
   await page.setViewportSize(LAPTOP);
+  // The next lesson must not be opened through the phone's controls, which are about to disappear.
+  await expect(page.locator('[data-action="allControls"]')).toHaveCount(0);
 }
 
 for (let load = 0; load < PAGE_LOADS; load++) {
