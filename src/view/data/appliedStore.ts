@@ -99,7 +99,7 @@ function countUpTo(items: readonly { readonly index: number }[], index: number):
   return firstWhere(items.length, (at) => (items[at]?.index ?? 0) > index);
 }
 
-/** What a table of changes amounts to at each of its indexes. It grows with the table, so a frame never reads all keys. */
+/** A cache of a store's keys and key counts by log index. New entries are appended to it, so a frame never reads all keys. */
 interface Summary {
   readonly unread: Iterator<readonly [number, readonly ChangeNote[]], undefined>;
   /** The keys that exist after the last entry that was read. */

@@ -1,6 +1,6 @@
 /** The table of data: what each member has applied, for as many keys as fit the box. */
 import { type KeyboardEvent, memo, useCallback, useRef, useState } from 'react';
-import { deepEqual } from '../../../base/index.ts';
+import { clamp, deepEqual } from '../../../base/index.ts';
 import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQuestion } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { columnCount } from '../../core/format/textWidth.ts';
@@ -24,7 +24,7 @@ const MOVES: Readonly<Partial<Record<string, readonly [rows: number, columns: nu
 /** The characters that fit the column of keys, whose widths are in the style sheet. */
 const KEY_CHARS = { short: 7, touch: 11, narrow: 14, wide: 22 };
 
-const clamp = (position: number, count: number) => Math.max(0, Math.min(count - 1, position));
+const clampPosition = (position: number, count: number) => clamp(position, 0, count - 1);
 
 /** @param isTouch its rows are high enough for a finger */
 export const DataTable = memo(function DataTable({ isTouch = false }: { readonly isTouch?: boolean }) {
@@ -44,15 +44,15 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   const hasShortKeys = data.otherKeys === 0 && rows.every(({ key }) => columnCount(key) <= KEY_CHARS.short);
   const animates = useAnimatesChanges();
   const [active, setActive] = useState({ row: 0, column: 0 });
-  const tabStop = { row: clamp(active.row, rows.length), column: clamp(active.column, columns.length) };
+  const tabStop = { row: clampPosition(active.row, rows.length), column: clampPosition(active.column, columns.length) };
   const onFocus = useCallback((row: number, column: number) => setActive({ row, column }), []);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const move = MOVES[event.key];
     if (move === undefined) return;
     event.preventDefault();
-    const row = table.current?.tBodies[0]?.children[clamp(tabStop.row + move[0], rows.length)];
-    row?.querySelectorAll('button')[clamp(tabStop.column + move[1], columns.length)]?.focus();
+    const row = table.current?.tBodies[0]?.children[clampPosition(tabStop.row + move[0], rows.length)];
+    row?.querySelectorAll('button')[clampPosition(tabStop.column + move[1], columns.length)]?.focus();
   };
 
   return (

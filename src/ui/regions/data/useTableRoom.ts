@@ -16,7 +16,7 @@ export function useTableRoom(box: RefObject<HTMLElement | null>): TableRoom {
   const [room, setRoom] = useState<TableRoom>({ maxRows: 3, isWide: true });
   useEffect(() => {
     const element = box.current;
-    // The header is as high as any other row.
+    // The header is measured because it exists even without keys, and all rows have the same height.
     const header = element?.querySelector('tr');
     if (!element || !header) return;
     return observeSizes([element, header], () => {
