@@ -8,7 +8,6 @@ import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
-import { customMedia } from './scripts/build/customMedia.ts';
 import { unsplitCompilerWorker } from './scripts/build/editorTools.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { guide } from './scripts/build/guidePlugin.ts';
@@ -16,6 +15,7 @@ import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
 import { precomputed } from './scripts/build/precomputedPlugin.ts';
 import { preloadTable } from './scripts/build/preloadTable.ts';
+import { pxToRem } from './scripts/build/pxToRem.ts';
 import { singleFile } from './scripts/build/singleFilePlugin.ts';
 
 /**
@@ -146,7 +146,7 @@ function pathOf(file: string): string {
 const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 'ios').replace(' >= ', ''));
 
 const CSS: CSSOptions = {
-  postcss: { plugins: [customMedia] },
+  postcss: { plugins: [pxToRem] },
   // Vite's class names without their line numbers, which compress badly.
   modules: { generateScopedName: (name, _file, css) => `_${name}_${createHash('sha256').update(css).digest('hex').slice(0, 6)}` },
 };

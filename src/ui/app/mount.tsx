@@ -11,6 +11,7 @@ import { lazyService } from '../core/lazy/lazyService.ts';
 import type { StartRun } from '../core/stores/runs.ts';
 import { browserLanguage, createSettings, type SettingsStore } from '../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
+import { fixScale } from '../core/theme/windowSize.ts';
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { App } from './App.tsx';
@@ -32,7 +33,9 @@ export function mount(
   readyToRender?: Promise<unknown>,
 ): { readonly app: AppServices; readonly root: Root; readonly rendered: Promise<void> } {
   const page = document.documentElement;
-  const app = createAppServices(page, settings, first, start, readUrlParams(window.location.search).embed !== undefined);
+  const isEmbedded = readUrlParams(window.location.search).embed !== undefined;
+  if (isEmbedded) fixScale(page);
+  const app = createAppServices(page, settings, first, start, isEmbedded);
   app.branches.setState({ loadManager: () => loadBranchManager(app) });
   // The build dispatches this for every dynamic import that rejects, so a chunk is reported even if its importer can do without it.
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);

@@ -5,7 +5,7 @@ import { CloseButton } from './Button.tsx';
 import styles from './Dialog.module.css';
 import { useModal } from './useModal.ts';
 
-const WIDTHS = { text: '560px', page: '760px', content: 'fit-content' };
+const WIDTHS = { text: '35rem', page: '47.5rem', content: 'fit-content' };
 
 interface DialogProps {
   readonly title: string;

@@ -14,7 +14,7 @@ import styles from './ResizeHandle.module.css';
 /** px per arrow key, without and with Shift. */
 const STEP = 16;
 const LARGE_STEP = 64;
-/** Minimum sizes, px. */
+/** Minimum sizes, px at scale 1. The saved sizes are CSS px. */
 const MIN_SIZE: Readonly<Record<ResizableRegion, number>> = { column: 320, panels: 360, console: 150 };
 
 interface ResizeHandleProps {
@@ -25,9 +25,10 @@ interface ResizeHandleProps {
 
 export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const messages = useMessages().chrome;
-  const { settings } = useApp();
+  const { settings, tokens } = useApp();
+  const minSize = Math.round(MIN_SIZE[region] * tokens.scale());
   const handle = useRef<HTMLHRElement>(null);
-  const [size, setSize] = useState(MIN_SIZE[region]);
+  const [size, setSize] = useState(minSize);
   const [layoutSize, setLayoutSize] = useState(0);
 
   useEffect(() => {
@@ -45,11 +46,11 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
     applyRegionSize(document.documentElement, region, requested);
     const parent = handle.current?.parentElement;
     const clamped = requested === undefined || parent == null ? requested : Math.min(requested, Math.round(extent(parent, side)));
-    settings.getState().resize(region, clamped === undefined ? undefined : Math.max(MIN_SIZE[region], clamped));
+    settings.getState().resize(region, clamped === undefined ? undefined : Math.max(minSize, clamped));
   };
   const onPointerDown = ({ currentTarget, nativeEvent: press }: PointerEvent<HTMLElement>) => {
     const axis = side === 'left' ? 'clientX' : 'clientY';
-    const sizeAt = (event: MouseEvent) => Math.max(MIN_SIZE[region], Math.round(size + press[axis] - event[axis]));
+    const sizeAt = (event: MouseEvent) => Math.max(minSize, Math.round(size + press[axis] - event[axis]));
     const restore = () => applyRegionSize(document.documentElement, region, settings.getState().sizes[region]);
     startDrag(currentTarget, press, {
       tolerance: 0,
@@ -65,11 +66,11 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.shiftKey ? LARGE_STEP : STEP;
     const [growKey, shrinkKey] = side === 'left' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-    const requested = { [growKey]: size + step, [shrinkKey]: size - step, Home: MIN_SIZE[region], End: Number.MAX_SAFE_INTEGER }[
+    const requested = { [growKey]: size + step, [shrinkKey]: size - step, Home: minSize, End: Number.MAX_SAFE_INTEGER }[
       event.key
     ];
     if (event.key === 'Enter') commitSize(undefined);
-    else if (requested !== undefined) commitSize(Math.max(MIN_SIZE[region], requested));
+    else if (requested !== undefined) commitSize(Math.max(minSize, requested));
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -85,7 +86,7 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
       aria-orientation={side === 'left' ? 'vertical' : 'horizontal'}
       aria-label={messages.splitters[region]}
       aria-valuenow={size}
-      aria-valuemin={MIN_SIZE[region]}
+      aria-valuemin={minSize}
       aria-valuemax={Math.max(size, Math.round(side === 'left' ? layoutSize / 2 : layoutSize - 250))}
       title={messages.splitterTitle}
       onPointerDown={onPointerDown}

@@ -94,7 +94,7 @@ export function createAppServices(
     return { tabs, active, open: openConsoles.get(run) ?? stored?.open ?? false, panes, ...(files && { files }) };
   }
   const recent = createRecent(runs, sessions);
-  const sources = { root, media, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
+  const sources = { root, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
   const arrangement = createArrangement(sources, openConsoles, isEmbedded);
   const selection = createSelection(arrangement.getState().selected, (item) => {
     const revision = item?.type === 'entry' ? revisionOfEntry(runs.getState().run.frame(), item.term, item.index) : undefined;

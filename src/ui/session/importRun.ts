@@ -3,7 +3,7 @@
 import type { Result } from '../../base/index.ts';
 import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError, type SavedRun } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { isPhoneWindow } from '../core/theme/isPhoneWindow.ts';
+import { measureWindow } from '../core/theme/windowSize.ts';
 import { importSessions } from '../persistence/importExport/importSessions.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { bytesOfFile } from '../persistence/importExport/snapshotFile.ts';
@@ -21,7 +21,7 @@ export async function readLink(link: string): Promise<Result<ReadRun, RunReadErr
 export function startImportedRun(run: SavedRun): OpenedRun {
   const sessions = importSessions(run.consoles);
   // On a phone an open console would leave little of the cluster.
-  const open = sessions?.open === true && !isPhoneWindow();
+  const open = sessions?.open === true && measureWindow().form === 'desktop';
   return { run: openSavedRun(run), sessions: sessions && { ...sessions, open } };
 }
 

@@ -8,8 +8,8 @@ import banner from '../../components/Banner.module.css';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
-import { isPhoneWindow } from '../../core/theme/isPhoneWindow.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import { fixScale, measureWindow } from '../../core/theme/windowSize.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import headline from '../../regions/headline/Headline.module.css';
 import quickActions from '../../regions/headline/QuickActions.module.css';
@@ -17,7 +17,7 @@ import phoneBars from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
 import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
 import { crownBand } from '../../regions/stage/geometry/memberBounds.ts';
-import { fitRing, fitsMiniLogs } from '../../regions/stage/geometry/ring.ts';
+import { baseRadiusOf, fitRing, fitsMiniLogs } from '../../regions/stage/geometry/ring.ts';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/links/LinkLine.tsx';
 import link from '../../regions/stage/links/PeerLink.module.css';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
@@ -38,11 +38,12 @@ import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
 import { preloadChunks } from './preloadChunks.ts';
 
 /** Skipped if `public/begin.js` has shown an error, and for the presenter notes and the live page. */
-const { notes, isLive } = readUrlParams(window.location.search);
+const { notes, isLive, embed } = readUrlParams(window.location.search);
 if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
   try {
     const shown = predictCluster();
     const { worker, chunks = '{}' } = document.currentScript?.dataset ?? {};
+    if (embed !== undefined) fixScale(document.documentElement);
     draw(document.documentElement, shown);
     if (worker !== undefined) prestartBus(worker);
     preloadChunks(JSON.parse(chunks));
@@ -70,7 +71,7 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
-  const isPhone = isPhoneWindow();
+  const isPhone = measureWindow(root).form !== 'desktop';
   if (isPhone && showsWelcome(window.location, visits))
     placeholder.append(
       element(
@@ -93,8 +94,9 @@ function draw(root: HTMLElement, members: readonly MemberView[]): void {
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
   const ordinals = members.map(({ ordinal }) => ordinal);
   // The positions do not depend on the font.
-  const base = tokens.px('--member-radius') || 56;
-  const layout = fitRing(ordinals, box, base, { hasMiniLogs: fitsMiniLogs(ordinals, box, base) });
+  const base = baseRadiusOf(tokens);
+  const pageScale = tokens.scale();
+  const layout = fitRing(ordinals, box, base, { pageScale, hasMiniLogs: fitsMiniLogs(ordinals, box, base, pageScale) });
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 

@@ -8,12 +8,12 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
-import { useArrangement, useIsStarting, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useIsStarting, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { isDrill } from '../../core/run/drill.ts';
-import { LANDSCAPE } from '../../core/theme/mediaQueries.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { useLatestViolation } from '../../core/useLatestViolation.ts';
+import { useWindowSize } from '../../core/useWindowSize.ts';
 import { buildShareLink } from '../../features/share/shareLink.ts';
 import { type EmbedOptions, type EmbedPart, withDrillParts } from '../../pages/embed/embedParams.ts';
 import { useEmbedBehaviour } from '../../pages/embed/useEmbedBehaviour.ts';
@@ -43,12 +43,12 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isStarting = useIsStarting();
   const parts = useRunState(() => isDrill(run)) ? withDrillParts(embed.parts) : embed.parts;
   const isPhone = useArrangement((shown) => shown.isPhone);
-  const isStacked = useMedia('(width < 800px) and (height >= 560px)');
+  const isStacked = useWindowSize(({ width, height }) => width < 800 && height >= 560);
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen) && parts.includes('console');
   const needsPrompt = usePageState((page) => page.needsPrompt) && !parts.includes('console');
   const embedProps = useEmbedBehaviour(true);
   const { again, buttons, clock, live } = usePlaybackItems(true);
-  const isLandscape = useMedia(LANDSCAPE);
+  const isLandscape = useWindowSize(({ form }) => form === 'landscape');
   const phoneForm = isConsoleOpen ? 'brief' : isLandscape ? 'row' : 'compact';
   const contents: Readonly<Record<Exclude<EmbedPart, 'console'>, ReactNode>> = {
     statement: (

@@ -10,6 +10,7 @@ import { useArrangement, useClusterKey } from '../../core/hooks.ts';
 import { HasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { applyTheme } from '../../core/theme/applyTheme.ts';
+import { onWindowChange } from '../../core/theme/windowSize.ts';
 import { TextFormContext } from '../../core/views/textForm.ts';
 import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
 import { DesktopLayout } from './desktop/DesktopLayout.tsx';
@@ -23,7 +24,7 @@ const EmbedLayout = lazyComponent(() => import('./EmbedLayout.tsx').then((module
 const OperatorLayout = lazyComponent(() => import('./OperatorLayout.tsx').then((module) => module.OperatorLayout), ChunkError);
 
 export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | undefined; readonly editor: ReactNode }) {
-  useWindowSize();
+  useFitToWindow();
   const isPhone = useArrangement((shown) => shown.isPhone);
   // Of a phone's grids, only the console's fits above a keyboard. The browser scrolls the others to their field.
   const hasKeyboard = useKeyboardInset(useArrangement((shown) => !shown.isPhone || shown.isConsoleOpen));
@@ -56,8 +57,8 @@ export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | un
   );
 }
 
-/** The arrangement, presentation mode and the size tokens depend on the window's width and height. */
-function useWindowSize(): void {
+/** The arrangement, presentation mode and the scale depend on the window. */
+function useFitToWindow(): void {
   const { arrangement, settings, tokens, scheduler } = useApp();
   useLayoutEffect(() => {
     const onResize = () => {
@@ -67,7 +68,6 @@ function useWindowSize(): void {
       scheduler.invalidate();
     };
     arrangement.refresh(true);
-    window.addEventListener('resize', onResize);
-    return () => window.removeEventListener('resize', onResize);
+    return onWindowChange(onResize);
   }, [arrangement, settings, tokens, scheduler]);
 }

@@ -44,22 +44,12 @@ function keepWindowLayout(): void {
   }
 }
 
-/** Media queries and viewport units would measure the paper, so each is replaced by its result in the window. */
+/** Viewport units would measure the paper, so each is replaced by its result in the window. */
 function freezeRules(rules: CSSRuleList): void {
   for (const rule of rules) {
     if ('cssRules' in rule && rule.cssRules instanceof CSSRuleList) freezeRules(rule.cssRules);
     if ('style' in rule && rule.style instanceof CSSStyleDeclaration) freezeViewportUnits(rule.style);
-    if (rule instanceof CSSMediaRule) freezeSizeQuery(rule.media);
   }
-}
-
-function freezeSizeQuery(media: MediaList): void {
-  const query = media.mediaText;
-  if (!/width|height|orientation|aspect-ratio/.test(query)) return;
-  media.mediaText = matchMedia(query).matches ? 'all' : 'not all';
-  afterPrint(() => {
-    media.mediaText = query;
-  });
 }
 
 function freezeViewportUnits(style: CSSStyleDeclaration): void {

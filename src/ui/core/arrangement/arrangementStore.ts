@@ -14,7 +14,7 @@ import type { PageStateStore } from '../stores/pageState.ts';
 import type { RecentStore } from '../stores/recentRuns.ts';
 import type { RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
-import { PHONE } from '../theme/mediaQueries.ts';
+import { measureWindow, type WindowSize } from '../theme/windowSize.ts';
 import { isTimeView } from '../views/viewIds.ts';
 import { type Arrangement, arrange, type Surroundings } from './arrange.ts';
 import { disclose } from './disclose.ts';
@@ -31,7 +31,6 @@ export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState'
 interface Sources {
   /** Its document's window is the one to arrange. */
   readonly root: HTMLElement;
-  readonly media: (query: string) => { readonly matches: boolean };
   readonly settings: SettingsStore;
   readonly runs: RunStore;
   readonly pageState: PageStateStore;
@@ -56,7 +55,7 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
     runId: runId(),
   };
   let { run, clusterKey } = runs.getState();
-  let size = measureWindow(sources);
+  let size = measureWindow(sources.root);
   let inputs = readInputs(sources, size, isEmbedded);
   let requests: readonly ViewRequest[] = requestsOf(inputs);
   const store = createStore<Arrangement>()(() => arrange(state, requests, inputs));
@@ -69,7 +68,7 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
   }
 
   function refresh(isResize = false): void {
-    if (isResize) size = measureWindow(sources);
+    if (isResize) size = measureWindow(sources.root);
     const current = runs.getState();
     const now = readInputs(sources, size, isEmbedded);
     if (current.run === run && Object.keys(changedFields(inputs, now)).length === 0) return;
@@ -99,7 +98,7 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
       publish(reduce(state, action, store.getState(), requests));
       // Simple only hides the stored view, and a phone always shows one.
       const { viewMode, view } = state.own;
-      const isChosen = action.type !== 'chooseView' && viewMode === before.viewMode && !size.isPhone;
+      const isChosen = action.type !== 'chooseView' && viewMode === before.viewMode && !inputs.isPhone;
       const hasOtherTimeView = view !== before.view && [view, before.view].some(isTimeView);
       if (isChosen && hasOtherTimeView) settings.getState().setTimeView(isTimeView(view) ? view : undefined);
     },
@@ -113,14 +112,6 @@ function changedFields(before: object, after: object): object {
     return value !== old && !(field === 'notes' ? shallow : deepEqual)(value, old);
   });
   return Object.fromEntries(changed);
-}
-
-type WindowSize = Pick<Surroundings, 'width' | 'height' | 'isPhone'>;
-
-/** Forces a layout, so the result is kept until a resize. */
-function measureWindow({ root, media }: Sources): WindowSize {
-  const { innerWidth, innerHeight } = root.ownerDocument.defaultView ?? window;
-  return { width: innerWidth, height: innerHeight, isPhone: media(PHONE).matches };
 }
 
 function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): RequestInput & Surroundings {
@@ -140,7 +131,8 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const hasComingQuestion = 'projector' in opened && marks.some(({ type, at }) => type === 'question' && at > run.playhead());
   const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, hasComingQuestion, answered });
   return {
-    ...size,
+    isPhone: size.form !== 'desktop',
+    height: size.height,
     width: size.width * ('lessonEditor' in opened ? SHARE_BESIDE_EDITOR : 1),
     isEmbedded,
     isProjected: 'projector' in opened,

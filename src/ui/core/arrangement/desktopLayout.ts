@@ -131,7 +131,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
 }
 
 /** The lowest window in which five members have a table of two keys, and the height that each further key or member needs; px. */
-const DATA_HEIGHTS = { least: 540, leastInPresentation: 610, perKey: 110, perMember: 26 };
+const DATA_HEIGHTS = { least: 540, leastInPresentation: 610, perKey: 105, perMember: 26 };
 const MAX_DATA_ROWS = 12;
 
 function dataRowsOf({ height, isPresentationMode, memberCount }: LayoutInput): number {

@@ -1,11 +1,14 @@
 /** Reads CSS custom properties (design tokens) for canvas drawing. Cached until the theme, mode or window size changes. */
+import { REM } from './pageScale.ts';
 import { termHue } from './termHue.ts';
 
 export interface Tokens {
   /** A token's value, e.g. `text('--text')`. '' if it is not defined. */
   text(name: `--${string}`): string;
-  /** A token in px, e.g. `px('--member-radius')`. */
+  /** A length in CSS px, which includes the page's scale, e.g. `px('--fs-0')`. */
   px(name: `--${string}`): number;
+  /** The page's scale, by which a script multiplies its own lengths. */
+  scale(): number;
   /** A duration in ms. The minifier rewrites `220ms` as `.22s`. */
   ms(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
@@ -44,7 +47,8 @@ export function createTokens(root: HTMLElement): Tokens {
 
   return {
     text,
-    px: (name) => Number.parseFloat(text(name)) || 0,
+    px: (name) => toPx(text(name), root),
+    scale: () => scaleOf(root),
     ms: (name) => (Number.parseFloat(text(name)) || 0) * (text(name).endsWith('ms') ? 1 : 1000),
     termColour: (term) => (termHue(term) === 0 ? text('--text-2') : text(`--term-${termHue(term)}`)),
     termFill: (term) => text(`--term-fill-${termHue(term)}`),
@@ -61,6 +65,22 @@ export function createTokens(root: HTMLElement): Tokens {
       version++;
     },
   };
+}
+
+/** A length in CSS px, as it applies to an element. A region may override the root element's tokens. */
+export function lengthAt(element: Element, property: string): number {
+  return toPx(getComputedStyle(element).getPropertyValue(property).trim(), element.ownerDocument.documentElement);
+}
+
+function toPx(length: string, root: HTMLElement): number {
+  const value = Number.parseFloat(length) || 0;
+  // Rounding removes the error of the root element's fractional font size.
+  return length.endsWith('rem') ? Math.round(value * REM * scaleOf(root) * 100) / 100 : value;
+}
+
+/** Reads what `applyWindowSize` has written, without forcing a layout. */
+function scaleOf(root: HTMLElement): number {
+  return Number.parseFloat(root.style.fontSize) / REM || 1;
 }
 
 /** A font narrower than Inter gets the same space as Inter. */

@@ -15,6 +15,7 @@ import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import type { PageState } from '../../core/stores/pageState.ts';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
+import { fixScale } from '../../core/theme/windowSize.ts';
 import { hasPendingQuery } from '../../core/useHistoryQuery.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
@@ -89,6 +90,7 @@ export function OffscreenFrame({ run, shown, layout, range, theme, language, onC
     const view = frame.current?.contentWindow as FrameWindow | null | undefined; // same globals as this window
     if (view == null) return;
     const root = view.document.documentElement;
+    fixScale(root);
     await Promise.all([copyStyles(view), copyFonts(view)]);
     // Disable transitions, so that the image shows the final state.
     for (const name of ['ui', 'cut', 'panel', 'wall', 'hint']) root.style.setProperty(`--dur-${name}`, '0ms');

@@ -8,8 +8,7 @@ import { MessagesProvider } from '../../core/appContext.tsx';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
-import { applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
-import { createTokens } from '../../core/theme/cssTokens.ts';
+import { applyLanguage, applyPlainTheme } from '../../core/theme/applyTheme.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { PresenterNotes } from './PresenterNotes.tsx';
 
@@ -17,7 +16,7 @@ import { PresenterNotes } from './PresenterNotes.tsx';
 export function mountPresenterNotes(element: HTMLElement, name: string): void {
   const page = document.documentElement;
   const { theme = 'system', language = 'en' } = parseSettings(WEB_STORAGE.settings.read());
-  applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
+  applyPlainTheme(page, theme);
   applyLanguage(page, language);
   void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
   createRoot(element).render(

@@ -8,6 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
+import { useWindowSize } from '../../core/useWindowSize.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
 import { KeysTab } from './KeysTab.tsx';
 import { LeasesTab } from './LeasesTab.tsx';
@@ -15,7 +16,6 @@ import { LiveConsole } from './LiveConsole.tsx';
 import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 import { MemberCards } from './MemberCards.tsx';
-import { usePhone } from './usePhone.ts';
 import { useWatches, WatchesTab } from './WatchesTab.tsx';
 
 interface LiveProps extends LiveClusterProps {
@@ -113,7 +113,7 @@ type Tab = (typeof ALL_TABS)[number];
 
 function ClusterView({ live }: LiveClusterProps) {
   const messages = useMessages().live;
-  const phone = usePhone();
+  const phone = useWindowSize(({ form }) => form !== 'desktop');
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);

@@ -4,8 +4,7 @@ import { ENGLISH, loadMessages } from '../../../i18n/index.ts';
 import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
-import { applyTheme } from '../../core/theme/applyTheme.ts';
-import { createTokens } from '../../core/theme/cssTokens.ts';
+import { applyPlainTheme } from '../../core/theme/applyTheme.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { LivePage } from './LivePage.tsx';
 import { createLiveCluster } from './liveCluster.ts';
@@ -16,7 +15,7 @@ export function mountLivePage(root: Root): void {
   const { theme = 'system', language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en' } = parseSettings(
     WEB_STORAGE.settings.read(),
   );
-  applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
+  applyPlainTheme(page, theme);
   void loadFontFaces(WEB_FONTS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));
   const live = createLiveCluster(ENGLISH);
   const show = (messages: typeof ENGLISH) => root.render(<LivePage live={live} language={language} initialMessages={messages} />);

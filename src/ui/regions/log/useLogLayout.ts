@@ -20,6 +20,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useHasChallenge, useRun } from '../../core/hooks.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
+import { lengthAt } from '../../core/theme/cssTokens.ts';
 import { useNamed } from '../../core/useMention.ts';
 import { useSampledFrame } from '../../core/useSampledFrame.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -159,7 +160,7 @@ function useSize(ref: RefObject<HTMLElement | null>): { readonly width: number; 
       const width = element.clientWidth - padding;
       if (width <= 0) return; // not laid out (yet)
       // The element overrides the token with the scaled size, so it is read from the parent.
-      const font = Number.parseFloat(getComputedStyle(element.parentElement ?? element).getPropertyValue('--fs-0')) || 12;
+      const font = lengthAt(element.parentElement ?? element, '--fs-0') || 12;
       setSize((now) => (now.width === width && now.font === font ? now : { width, font }));
     };
     measure();

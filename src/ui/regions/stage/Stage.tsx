@@ -52,13 +52,15 @@ export const Stage = memo(function Stage({
   hasRolesOnly = false,
   animatesResize = false,
 }: Partial<StageOptions>) {
+  const { tokens } = useApp();
   const element = useRef<HTMLElement>(null);
   const measured = useBox(element);
   const drawn = useDrawn();
   const hasFooter = Object.keys(drawn).some(isFooterPart);
   // A footer that comes and goes would move the members from stop to stop.
   const hasFooterRoom = useRunState(({ annotations }) => annotations.marks.some(({ draw }) => draw?.some(isFooterPart)));
-  const height = (measured?.height ?? 0) - (hasFooter || hasFooterRoom ? FOOTER_HEIGHT : 0);
+  const footerHeight = hasFooter || hasFooterRoom ? Math.round(FOOTER_HEIGHT * tokens.scale()) : 0;
+  const height = (measured?.height ?? 0) - footerHeight;
   const box = useMemo(() => measured && { ...measured, height }, [measured, height]);
   return (
     <section ref={element} className={styles.stage} data-region="stage" aria-label={useMessages().stage.title}>

@@ -1,10 +1,10 @@
 /** The row below the members: the settings that a lesson’s stop names, and the virtual time since the last action. */
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Stage.module.css';
 
-/** px */
+/** px at scale 1 */
 export const FOOTER_HEIGHT = 32;
 
 export function isFooterPart(part: string): boolean {
@@ -13,11 +13,12 @@ export function isFooterPart(part: string): boolean {
 
 export function StageFooter() {
   const messages = useMessages().stage;
+  const { tokens } = useApp();
   const drawn = useDrawn();
   const timeouts = useFrame(({ timing }) => messages.timeouts(timing.heartbeat / 1_000, timing.electionTimeout / 1_000_000));
   const preVote = useFrame(({ timing }) => timing.preVote);
   return (
-    <div className={styles.footer} style={{ minHeight: FOOTER_HEIGHT }} data-stage-footer>
+    <div className={styles.footer} style={{ minHeight: FOOTER_HEIGHT * tokens.scale() }} data-stage-footer>
       {drawn.timeouts && <p data-setting>{timeouts}</p>}
       {drawn.preVote && <p data-setting>{messages.preVoteSetting(preVote)}</p>}
       {drawn.elapsed && <ElapsedTime />}

@@ -15,7 +15,7 @@ import { useClientViews } from './clients/useClientViews.ts';
 import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
-import { fitsMiniLogs } from './geometry/ring.ts';
+import { baseRadiusOf, fitsMiniLogs } from './geometry/ring.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { networkFactsOf, planStage, type RingRequest, type StagePlan } from './plan/planStage.ts';
 
@@ -75,27 +75,29 @@ function useRingRequest(box: Box, { hasMiniLogs: wantsMiniLogs, hasRevisions, ha
   const isEnlarged = isSimplified(drawn) && !drawn.latencies && !hasLatencies;
   const hasValues = useHasShownKey() && drawn.values === true;
   const down = useFrame(({ members }) => members.flatMap(({ ordinal, health }) => (health === 'up' ? [] : ordinal)), deepEqual);
-  const base = tokens.px('--member-radius') || 56;
+  const base = baseRadiusOf(tokens);
+  const pageScale = tokens.scale();
   const font = useListFont();
   const wantsList = useWantsList(hasRevisions);
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
   // A list that the run always has leaves the members too little room.
   const hasMiniLogs = useMemo(
-    () => wantsMiniLogs && !wantsList && fitsMiniLogs(ordinals, box, base),
-    [wantsMiniLogs, wantsList, ordinals, box, base],
+    () => wantsMiniLogs && !wantsList && fitsMiniLogs(ordinals, box, base, pageScale),
+    [wantsMiniLogs, wantsList, ordinals, box, base, pageScale],
   );
   return useMemo(() => {
     const hasRoomForClients = (layout: StageLayout) => namedClientsAtStops(run).every((members) => hasRoomAt(members, layout));
     const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
     const listWidth = wantsList && box.width > 1.5 * box.height ? sideWidth(box, font) : 0;
-    const ring = { ordinals, side, box, base, charWidth: font.charWidth, hasMiniLogs, hasRevisions, hasRolesOnly, mayEnlarge };
-    const request = { ...ring, hasValues, down, listWidth, listHeight: 0 };
+    const ring = { ordinals, side, box, base, pageScale, hasMiniLogs, hasRevisions, hasRolesOnly, mayEnlarge };
+    const request = { ...ring, charWidth: font.charWidth, hasValues, down, listWidth, listHeight: 0 };
     return wantsList && listWidth === 0 ? withListBelow(request, listHeight(box.height, clients, font)) : request;
   }, [
     ordinals,
     side,
     box,
     base,
+    pageScale,
     font,
     hasMiniLogs,
     hasRevisions,

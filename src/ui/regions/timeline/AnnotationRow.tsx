@@ -29,7 +29,7 @@ const MAX_TEXT_LENGTH = 200;
 export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const labels = useMessages().annotations;
   const language = useLanguage();
-  const { actions, arrangement, scheduler } = useApp();
+  const { actions, arrangement, scheduler, tokens } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.annotations.marks);
   const currentAnnotations = useArrangement(({ notes }) => notes);
@@ -40,13 +40,13 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   useEffect(() => {
     onPlot.current = (next) => {
       plot.current = next;
-      if (row.current !== null) place(row.current, next, marks);
+      if (row.current !== null) place(row.current, next, marks, PIN_WIDTH * tokens.scale());
     };
     scheduler.invalidate();
     return () => {
       onPlot.current = undefined;
     };
-  }, [onPlot, scheduler, marks]);
+  }, [onPlot, scheduler, marks, tokens]);
 
   const seek = (time: number) => {
     arrangement.dispatch({ type: 'set', phoneTab: 'stage' });
@@ -109,11 +109,11 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
 }
 
 /** Positions the annotations directly in the DOM, since this may run in every frame. Each may extend up to the next. */
-function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
+function place(row: HTMLElement, plot: Plot, marks: readonly Mark[], pinWidth: number): void {
   const places = marks.map(({ at }) => xOf(plot, at));
   // The notes before and after an action are 1 µs apart, and would cover each other at any zoom.
   marks.forEach(({ at }, i) => {
-    if (marks[i - 1]?.at === at - 1) places[i] = (places[i - 1] ?? 0) + PIN_WIDTH;
+    if (marks[i - 1]?.at === at - 1) places[i] = (places[i - 1] ?? 0) + pinWidth;
   });
   marks.forEach(({ at }, i) => {
     const element = row.children[i];
@@ -125,7 +125,7 @@ function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
     const next = Math.min(plot.right, places[i + 1] ?? plot.right);
     element.style.translate = `${x.toFixed(1)}px`;
     const room = Math.round((places[i + 1] ?? Number.POSITIVE_INFINITY) - x);
-    element.toggleAttribute('data-narrow', room < PIN_WIDTH);
-    element.style.maxWidth = `${Math.max(0, Math.min(room, PIN_WIDTH), next - x - GAP).toFixed(0)}px`;
+    element.toggleAttribute('data-narrow', room < pinWidth);
+    element.style.maxWidth = `${Math.max(0, Math.min(room, pinWidth), next - x - GAP).toFixed(0)}px`;
   });
 }

@@ -54,7 +54,7 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const markerRowOf = useMemo(() => createMarkerRow(tokens), [tokens]);
   const last = useRef<PaintState | undefined>(undefined);
-  const scrubbing = useScrubbing(canvas, plot, LABELS_BOTTOM);
+  const scrubbing = useScrubbing(canvas, plot, LABELS_BOTTOM, tokens.scale);
   const disclosure = useDisclosure();
   const { future, switches } = disclosure;
   const hasChart = useRunState(() => run.timeline().workload !== undefined) && excerpt === undefined;
@@ -72,8 +72,9 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
     span.current = excerpt ?? spanFor(playhead, live, zoom.current, span.current);
     // The span's margin alone can be too narrow for the playhead's time, which would then hide the newest label.
     const timeWidth = (live < 100 * SECOND ? 5 : 6.25) * tokens.px('--fs-0');
+    const scale = tokens.scale();
     const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
-    plot.current = { ...span.current, left: BUTTON_WIDTH, right };
+    plot.current = { ...span.current, left: BUTTON_WIDTH * scale, right };
     const { playing } = shown.state();
     const timeText = formatPlayhead(playhead, playing ? 1 : 3);
     // Each render has its own `draw`. The rows that share the scale are lazy-loaded.
@@ -85,6 +86,8 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
     last.current = paintState;
     const ctx = prepareCanvas(canvas.current, size.current);
     if (ctx === undefined) return;
+    // The painter works at scale 1, and the canvas enlarges its drawing.
+    ctx.scale(scale, scale);
     const view: ScrubberView = {
       pins: hasAnnotations ? marks.map(({ at }) => at) : [],
       wholeTimeline: shown.timeline(),
@@ -93,9 +96,9 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
       playhead,
       timeText,
       missing,
-      plot: plot.current,
-      width,
-      height,
+      plot: { ...span.current, left: BUTTON_WIDTH, right: right / scale },
+      width: width / scale,
+      height: height / scale,
       messages,
     };
     const row = markerRowOf(ctx, view);

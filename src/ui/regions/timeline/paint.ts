@@ -5,7 +5,7 @@
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { xOf } from './geometry.ts';
-import { drawMarkers, drawPlayhead } from './paintMarkers.ts';
+import { drawMarkers, drawPlayhead, fontOf } from './paintMarkers.ts';
 import type { Context2D, MarkerRow, ScrubberView, Strip } from './scrubberView.ts';
 
 /** Height of the scrubber's strip of term bands, px. */
@@ -85,7 +85,7 @@ function drawMissing(
 ): void {
   if (missing === undefined) return;
   const text = messages.persistence.restoringHistory(missing.percent);
-  ctx.font = monoFont(tokens);
+  ctx.font = fontOf(tokens, 400, '--font-mono');
   const { width } = ctx.measureText(text);
   const available = Math.min(plot.right, replayedX) - plot.left;
   if (available < width + 16) return;
@@ -94,8 +94,4 @@ function drawMissing(
   ctx.fillRect(plot.left + (available - width) / 2 - 8, middle - 10, width + 16, 20);
   ctx.fillStyle = tokens.text('--text-2');
   ctx.fillText(text, plot.left + (available - width) / 2, middle + 4);
-}
-
-function monoFont(tokens: Tokens): string {
-  return `400 ${tokens.text('--fs-0')} ${tokens.text('--font-mono')}`;
 }

@@ -103,9 +103,14 @@ export function drawPlayhead(ctx: Context2D, view: ScrubberView, strip: Strip, x
 }
 
 export function labelFont(tokens: Tokens, marker: Marker): string {
-  return `${isDot(marker) ? 400 : 600} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
+  return fontOf(tokens, isDot(marker) ? 400 : 600, '--font-ui');
 }
 
 export function timeFont(tokens: Tokens): string {
-  return `600 ${tokens.text('--fs-0')} ${tokens.text('--font-mono')}`;
+  return fontOf(tokens, 600, '--font-mono');
+}
+
+/** The smallest text at scale 1, at which the scrubber is painted. */
+export function fontOf(tokens: Tokens, weight: number, family: '--font-ui' | '--font-mono'): string {
+  return `${weight} ${tokens.px('--fs-0') / tokens.scale()}px ${tokens.text(family)}`;
 }

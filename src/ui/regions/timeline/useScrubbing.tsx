@@ -19,8 +19,11 @@ export function seekTimeOf({ time, kind }: { readonly time: number; readonly kin
   return kind === 'violation' ? time : Math.max(0, time - 1);
 }
 
-/** @param labelsHeight the height of the row of labels, px */
-export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: RefObject<Plot>, labelsHeight: number) {
+/**
+ * @param labelsHeight the height of the row of labels, px
+ * @param markerScale the factor by which the canvas enlarges that row and its markers
+ */
+export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: RefObject<Plot>, labelsHeight: number, markerScale: () => number = () => 1) {
   const { scheduler } = useApp();
   const run = useRun();
   const markers = useRef<() => MarkerLayout>(() => ({ all: [], drawn: [] }));
@@ -34,7 +37,7 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
     else if (pointed === undefined || !isSame(marker, pointed.marker)) {
       const { left, top, height } = anchor.getBoundingClientRect();
       const group = markers.current().all.filter((other) => areTogether(other, marker));
-      setPointed({ marker, group, anchor, area: new DOMRect(left + marker.x, top, 0, height) });
+      setPointed({ marker, group, anchor, area: new DOMRect(left + marker.x * markerScale(), top, 0, height) });
     }
   }
 
@@ -54,7 +57,9 @@ export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: 
   function hitTest({ clientX, clientY, pointerType, currentTarget }: PointerEvent) {
     const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
     const radius = pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return { left, radius, marker: markerAt(markers.current().drawn, clientX - left, clientY - top < labelsHeight, radius) };
+    const x = (clientX - left) / markerScale();
+    const y = (clientY - top) / markerScale();
+    return { left, radius, marker: markerAt(markers.current().drawn, x, y < labelsHeight, radius) };
   }
 
   function onPointerDown(event: PointerEvent): void {

@@ -112,7 +112,7 @@ test('the playhead’s time stays clear of pins, and of markers where it can', (
 test.each([true, false])('a move of the playhead places and measures nothing (future disclosed: %s)', (future) => {
   const wholeTimeline = createSceneRun('election').timeline();
   // The row uses no other token or metric.
-  const rowOf = createMarkerRow({ text: String, version: () => 0 } as unknown as Tokens);
+  const rowOf = createMarkerRow({ text: String, px: () => 12, scale: () => 1, version: () => 0 } as unknown as Tokens);
   const ctx = { font: '', measureText: vi.fn((text: string) => ({ width: measure(text) }) as TextMetrics) };
   const markersAt = (playhead: number) => {
     const timeline = future ? wholeTimeline : timelineUntil(wholeTimeline, playhead);

@@ -5,6 +5,7 @@ import { type CSSProperties, memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useArrangement, useFrame, useIsStarting } from '../../../core/hooks.ts';
+import { REM } from '../../../core/theme/pageScale.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { TextFormContext } from '../../../core/views/textForm.ts';
 import { TopBar } from '../../../regions/topbar/TopBar.tsx';
@@ -29,7 +30,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const style = {
     '--rows': memberCount,
     '--data-rows': dataRows,
-    '--store-height': `${layout.storeHeight ?? 0}px`,
+    '--store-height': `${(layout.storeHeight ?? 0) / REM}rem`,
   } as CSSProperties;
   return (
     <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>

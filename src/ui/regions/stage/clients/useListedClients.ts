@@ -8,6 +8,7 @@ import type { TextFont } from '../../../core/format/textWidth.ts';
 import { useRun, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
+import { baseRadiusOf } from '../geometry/ring.ts';
 import type { ListedClient } from './listCards.ts';
 import { watchActions } from './namedClients.ts';
 import { useClientViews } from './useClientViews.ts';
@@ -16,7 +17,7 @@ const MAX_CLIENTS_BESIDE_STORE = 2;
 
 export function useListFont(): TextFont {
   const { tokens } = useApp();
-  const fontSize = Math.max(13, Math.round(tokens.px('--member-radius') / 5) + 4);
+  const fontSize = Math.round(tokens.scale() * Math.max(13, Math.round(baseRadiusOf(tokens) / 5) + 4));
   const charWidth = tokens.fontWidthFactor();
   return useMemo(() => ({ fontSize, charWidth }), [fontSize, charWidth]);
 }

@@ -22,7 +22,7 @@ export interface StageLayout extends RingLayout {
 /**
  * @param membership 1 … 9 ordinals, clockwise from the top; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member-radius`, 56 px on a desktop, 42 on a phone, 84 in
- * presentation mode
+ * presentation mode; before the page's scale
  */
 export function layoutStage(
   membership: number | readonly number[],

@@ -32,7 +32,9 @@ export interface MemberSizes {
   readonly fontSize: number;
   /** Of roles, and of cards that are short of room. */
   readonly smallFontSize: number;
-  /** Scale of labels: 1, or more in presentation mode. */
+  /** No text is smaller. */
+  readonly minFontSize: number;
+  /** Scale of labels: that of the page, or more in presentation mode and in an enlarged picture. */
   readonly scale: number;
   /** Side length of a message glyph. */
   readonly glyph: number;

@@ -6,15 +6,31 @@ import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverl
 export const MIN_TERM_RADIUS = 23;
 const MIN_TIMER_RADIUS = 20;
 
-export function memberSizes(radius: number, scale: number, detail: LabelDetail, wantsMiniLog = false): MemberSizes {
+export function memberSizes(
+  radius: number,
+  { scale, minFontSize }: Pick<MemberSizes, 'scale' | 'minFontSize'>,
+  detail: LabelDetail,
+  wantsMiniLog = false,
+): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
-  const least = scale === 1 ? 12 : 16;
-  const fontSize = detail === 'value' ? Math.max(least, 14 * scale) : least;
-  const smallFontSize = Math.max(least, 0.85 * fontSize);
+  const fontSize = detail === 'value' ? Math.max(minFontSize, 14 * scale) : minFontSize;
+  const smallFontSize = Math.max(minFontSize, 0.85 * fontSize);
   const hasMiniLog = wantsMiniLog && WIDTHS[detail][1] > 0;
-  return { radius, outer, gap: outer + (small ? 3 : 6), small, detail, hasMiniLog, fontSize, smallFontSize, scale, glyph };
+  return {
+    radius,
+    outer,
+    gap: outer + (small ? 3 : 6),
+    small,
+    detail,
+    hasMiniLog,
+    fontSize,
+    smallFontSize,
+    minFontSize,
+    scale,
+    glyph,
+  };
 }
 
 export function hasTermInside({ radius, scale }: MemberSizes): boolean {
@@ -78,8 +94,8 @@ export function valueHeight({ fontSize }: MemberSizes): number {
 export const MINI_LOG_PADDING = 4;
 const MAX_MINI_CELLS = 4;
 
-export function miniLogFontSize({ scale }: MemberSizes): number {
-  return scale === 1 ? 12 : Math.max(16, Math.round(12 * scale));
+export function miniLogFontSize({ scale, minFontSize }: MemberSizes): number {
+  return Math.max(minFontSize, Math.round(12 * scale));
 }
 
 /** With the padding above it; 0 without a mini log. */

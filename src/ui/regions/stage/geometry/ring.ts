@@ -3,6 +3,8 @@
  * they do not fit, members shrink, and lose their values and then their roles. Only a wall that has no room between them changes
  * the shape.
  */
+import { clamp } from '../../../../base/index.ts';
+import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import { EDGE } from './labelPlacer.ts';
 import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
 import {
@@ -91,7 +93,19 @@ function pointsAround(ordinals: readonly number[], apart: readonly number[], gap
   });
 }
 
+/** The base radius on a desktop. A larger one, as in presentation mode or an enlarged picture, scales the labels too; px. */
+const DESKTOP_BASE = 56;
+/** The smallest text with that base, and with a larger one; px. */
+const MIN_FONT_SIZES = { desktop: 12, larger: 16 };
+
+/** The radius of a member in a cluster of three to five, in px at scale 1. */
+export function baseRadiusOf(tokens: Tokens): number {
+  return Number(tokens.text('--member-radius')) || DESKTOP_BASE;
+}
+
 export interface RingOptions {
+  /** Multiplies the base radius and every size that follows from it. */
+  readonly pageScale?: number;
   /** Members have a mini log wherever they have a value. Ask `fitsMiniLogs` first. */
   readonly hasMiniLogs?: boolean;
   /** Every member needs room for its revision. */
@@ -106,27 +120,30 @@ export interface RingOptions {
 
 /** See `layoutStage`. */
 export function fitRing(ordinals: readonly number[], box: Box, base: number, options: RingOptions = {}): RingLayout {
-  const { hasMiniLogs, hasRevisions, hasClientList, apart } = options;
-  const scale = base > 64 ? base / 56 : 1;
-  const preferred = preferredRadius(ordinals.length, box, base);
+  const { hasMiniLogs, hasRevisions, hasClientList, apart, pageScale = 1 } = options;
+  const scale = pageScale * Math.max(1, base / DESKTOP_BASE);
+  const minFontSize = Math.round(pageScale * MIN_FONT_SIZES[base > DESKTOP_BASE ? 'larger' : 'desktop']);
+  const type = { scale, minFontSize };
+  const preferred = Math.round(pageScale * preferredRadius(ordinals.length, box.height / pageScale, base));
   const steps = stepsFor(options);
-  const least = ordinals.length <= 5 && !hasRevisions ? MIN_LABELLED_RADIUS : 0;
+  const least = ordinals.length <= 5 && !hasRevisions ? MIN_LABELLED_RADIUS * pageScale : 0;
   const shapes = apart ? WALL_GAPS.map((gap) => pointsAround(ordinals, apart.members, gap)) : [ringPoints(ordinals.length)];
   const ringsOf = (sizes: MemberSizes, hasCardRoom: boolean) =>
     shapes.map((points): RingLayout => {
-      const members = placeOnEllipse(points, box, base, sizes, hasCardRoom).map((at, i) => ({ ...at, ordinal: ordinals[i] ?? 0 }));
+      const places = placeOnEllipse(points, box, base * pageScale, sizes, hasCardRoom);
+      const members = places.map((at, i) => ({ ...at, ordinal: ordinals[i] ?? 0 }));
       return { ...sizes, box, members, apart: apart?.members ?? [] };
     });
   const isGood = (ring: RingLayout) => linksAreClear(ring) && labelsAreClear(ring) && (apart?.isEnough ?? wallsFit)(ring);
   for (const [detail, largest, smallest, hasCardRoom = false] of steps) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, Math.max(least, smallest * scale)), 3 * scale)) {
-      const ring = ringsOf(memberSizes(radius, scale, detail, hasMiniLogs), hasCardRoom && !hasClientList).find(isGood);
+      const ring = ringsOf(memberSizes(radius, type, detail, hasMiniLogs), hasCardRoom && !hasClientList).find(isGood);
       if (ring !== undefined) return ring;
     }
   }
-  for (let radius = Math.min(preferred, 18); ; radius--) {
-    const rings = ringsOf(memberSizes(radius, scale, 'none'), false);
+  for (let radius = Math.min(preferred, 18 * pageScale); ; radius--) {
+    const rings = ringsOf(memberSizes(radius, type, 'none'), false);
     const ring = rings.find((each) => radius <= MIN_RADIUS || (linksAreClear(each) && (apart?.isEnough(each) ?? true)));
     if (ring !== undefined) return ring;
   }
@@ -141,18 +158,18 @@ function stepsFor({ hasRevisions, hasRolesOnly }: RingOptions): readonly Step[] 
 const MIN_SHARE_WITH_MINI_LOGS = 5 / 6;
 
 /** It looks at the plain ring, so that no wall, card or view switches the mini logs on or off. */
-export function fitsMiniLogs(ordinals: readonly number[], box: Box, base: number): boolean {
-  const plain = fitRing(ordinals, box, base);
-  const ring = fitRing(ordinals, box, base, { hasMiniLogs: true });
+export function fitsMiniLogs(ordinals: readonly number[], box: Box, base: number, pageScale = 1): boolean {
+  const plain = fitRing(ordinals, box, base, { pageScale });
+  const ring = fitRing(ordinals, box, base, { pageScale, hasMiniLogs: true });
   return ring.hasMiniLog && !hasOneRoleLine(ring) && hasTermInside(ring) && ring.radius >= MIN_SHARE_WITH_MINI_LOGS * plain.radius;
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };
 
-function preferredRadius(count: number, box: Box, base: number): number {
-  if (count <= 3) return Math.round(Math.min(Math.max(box.height / 9, base * 0.82), base * 1.07));
-  if (count <= 5) return Math.round(Math.min(Math.max(box.height / 10, base * 0.66), base * 1.07));
-  return Math.round((Math.max(base, 56) * (count === 6 ? 38 : count === 7 ? 34 : 27)) / 56);
+function preferredRadius(count: number, height: number, base: number): number {
+  if (count <= 3) return clamp(height / 9, base * 0.82, base * 1.07);
+  if (count <= 5) return clamp(height / 10, base * 0.66, base * 1.07);
+  return (Math.max(base, DESKTOP_BASE) * (count === 6 ? 38 : count === 7 ? 34 : 27)) / DESKTOP_BASE;
 }
 
 /** `from`, then smaller values in steps, and last `to`. */

@@ -23,9 +23,9 @@ export function LeaderMark({ layout, band }: { readonly layout: RingLayout; read
 const TERM_INSET = 3;
 
 /** The line of the term inside a member, px. Its baseline is relative to the centre, and its width fits the ring there. */
-export function termLine({ radius, scale }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
+export function termLine({ radius, minFontSize }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
   // Text is at least 16 px in presentation mode.
-  const fontSize = round(Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.32));
+  const fontSize = round(Math.max(minFontSize, radius * 0.32));
   // In a small member, the line moves up to where the disc is wider.
   const baseline = round(Math.min(fontSize * 0.55 + radius * 0.2, radius * 0.39));
   return { fontSize, baseline, width: 2 * Math.sqrt((radius - TERM_INSET) ** 2 - baseline ** 2) };
@@ -39,9 +39,9 @@ interface NameProps {
 }
 
 export function Name({ view, layout, isAlone = false }: NameProps) {
-  const { radius, scale } = layout;
+  const { radius, scale, minFontSize } = layout;
   const hasTerm = hasTermInside(layout);
-  const fontSize = hasTerm ? Math.max(14 * scale, radius * 0.5) : Math.max(scale === 1 ? 12 : 16, radius * 0.7);
+  const fontSize = hasTerm ? Math.max(14 * scale, radius * 0.5) : Math.max(minFontSize, radius * 0.7);
   const term = termLine(layout);
   const aboveTerm = Math.min(-3.5 * scale, term.baseline - 1.15 * term.fontSize);
   return (

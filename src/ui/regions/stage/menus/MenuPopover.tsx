@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react';
 import { MenuPopup, Popover } from '../../../components/popups/popups.ts';
-import { useMedia } from '../../../core/hooks.ts';
 import type { MenuItem } from '../../../core/menuItem.ts';
+import { useWindowSize } from '../../../core/useWindowSize.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { CLOCK_PATH, DISK_PATH, SWAP_PATH } from '../geometry/svgPaths.ts';
@@ -68,7 +68,7 @@ interface MenuPopoverProps {
 }
 
 export function MenuPopover({ label, groups, center, radius, isFixed = false, onClose }: MenuPopoverProps) {
-  const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
+  const side = useWindowSize(({ width }) => width < 640) ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
   const picked = groups
     .flat()

@@ -5,6 +5,7 @@
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { observeSizes } from '../../../core/rendering/observeSizes.ts';
+import { lengthAt } from '../../../core/theme/cssTokens.ts';
 import { type ChartScaling, type ChartSpace, chartFontSize } from './chartLayout.ts';
 
 export interface MeasuredSpace extends ChartSpace {
@@ -42,7 +43,7 @@ export function useChartSpace(
     const measure = () => {
       const width = outer.clientWidth;
       if (width === 0) return; // not laid out (yet)
-      const pixelsOf = (property: string) => Number.parseFloat(getComputedStyle(outer).getPropertyValue(property)) || 0;
+      const pixelsOf = (property: string) => lengthAt(outer, property);
       const height = fitsContent ? 0 : parent.clientHeight - pixelsOf('margin-top') - pixelsOf('margin-bottom');
       const footerHeight = fitsContent ? 0 : lower.offsetHeight;
       const next = { width, height, footerHeight, smallestFont: pixelsOf('--fs-0') || 12, hit: pixelsOf('--hit') };
