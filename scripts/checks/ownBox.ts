@@ -13,6 +13,7 @@ const LAYOUTS = [
   'components/styles/',
   'core/arrangement/',
   'core/theme/',
+  'core/useWindowSize',
   'features/imageExport/ExportLayout',
   'features/imageExport/StopLayout',
   'pages/embed/',
@@ -31,15 +32,20 @@ const QUERY = 'queries the window: use a token, a container query or a prop';
 const FLAG = 'uses a flag on the root element: pass a prop';
 type Rule = readonly [pattern: RegExp, why: string];
 const UNITS: Rule = [/\d[dsl]?v(?:w|h|min|max)\b/g, 'uses a window unit: use a percentage or a container unit'];
+/** Even a layout must not use it, because it would measure the window without the page's scale. */
+const SIZE_QUERY: Rule = [
+  /@media[^{]*(?:width|height|orientation|aspect-ratio)/g,
+  'queries the window with @media: use the attributes of core/theme/windowSize.ts, or a container query',
+];
 const SHEET_RULES: readonly Rule[] = [
   UNITS,
-  [/@media[^{]*(?:width|height|orientation|aspect-ratio|--phone|--desktop|--landscape|--portrait)/g, QUERY],
+  SIZE_QUERY,
   [/(?::root|(?<![\w.-])html)[^\s,{]*?\[(?!data-(?:theme|mode)[\]=])/g, FLAG],
   [/#root\b/g, 'selects #root: style only your own elements'],
 ];
 const SCRIPT_RULES: readonly Rule[] = [
   UNITS,
-  [/\b(?:PHONE|PORTRAIT|LANDSCAPE|innerWidth|innerHeight|visualViewport)\b/g, QUERY],
+  [/\b(?:useWindowSize|innerWidth|innerHeight|visualViewport)\b/g, QUERY],
   [
     /\((?:(?:min-|max-)?(?:width|height|aspect-ratio) ?[:<>]=? ?(?:\d|\$\{)|orientation: (?:portrait|landscape)\))(?=[^'`\n]*\)['`]|['`])/g,
     QUERY,
@@ -60,9 +66,9 @@ export function checkOwnBox(texts: ReadonlyMap<string, string>): Violation[] {
   const scripts = files.filter(({ file }) => !file.endsWith('.css'));
   const exempt = [...LAYOUTS, ...Object.keys(EXCEPTIONS)];
   return files.flatMap(({ file, code }) => {
-    if (exempt.some((prefix) => file.startsWith(`src/ui/${prefix}`))) return [];
     const at = (index: number, why: string) => ({ file, line: code.slice(0, index).split('\n').length, why });
     const find = ([pattern, why]: Rule) => [...code.matchAll(pattern)].map(({ index }) => at(index, why));
+    if (exempt.some((prefix) => file.startsWith(`src/ui/${prefix}`))) return find(SIZE_QUERY);
     if (!file.endsWith('.css')) return SCRIPT_RULES.flatMap(find);
     const owners = scripts.filter((script) => folderOf(script.file) === folderOf(file) || importsOf(script).includes(file));
     const foreign = [...code.matchAll(/\[data-([\w-]+)(?:="([^"]*)")?/g)].filter(

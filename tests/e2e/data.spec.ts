@@ -43,7 +43,7 @@ test('the window decides how many keys have room, and a cell leads to the Store'
 
   await test.step('other windows', async () => {
     await page.setViewportSize({ width: 1920, height: 945 });
-    await expect(keys(page)).toHaveCount(5);
+    await expect(keys(page)).toHaveCount(4);
     await page.setViewportSize({ width: 1280, height: 551 });
     await expect(keys(page)).toHaveCount(2);
     await page.setViewportSize({ width: 1280, height: 500 });

@@ -11,18 +11,23 @@ function violations(files: Readonly<Record<string, string>>): string[] {
   return checkOwnBox(texts).map(({ line, why }) => `${line} ${why}`);
 }
 
+it.each(['@media (max-width: 719px) {}', '@media (pointer: fine) and\n(height < 500px) {}', '@media (orientation: portrait) {}'])(
+  'rejects %s even in a layout',
+  (text) => {
+    for (const file of [SHEET, 'app/layouts/Layout.module.css'])
+      expect(violations({ [file]: text })).toEqual([expect.stringContaining('1 queries the window with @media')]);
+  },
+);
+
 describe.each([
-  [SHEET, '@media (max-width: 719px) {}', 'queries the window'],
-  [SHEET, '@media (pointer: fine) and\n(height < 500px) {}', 'queries the window'],
-  [SHEET, '@media (orientation: portrait) {}', 'queries the window'],
-  [SHEET, '@media (--phone) {}', 'queries the window'],
+  [SHEET, '[data-window~="phone"] .a {}', 'does not write'],
   [SHEET, '.a { width: calc(100vw - 8px); }', 'window unit'],
   [SHEET, '.a { height: 0.5dvh; }', 'window unit'],
   [SHEET, ':root[data-has-lesson] .a {}', 'flag'],
   [SHEET, 'html[data-mode="projector"][data-class] .a {}', 'flag'],
   [SHEET, ':where(:root):not([data-has-lesson]) .a {}', 'flag'],
   [SHEET, ':global(#root) .a {}', '#root'],
-  [SCRIPT, 'useMedia(PHONE);', 'queries the window'],
+  [SCRIPT, 'useWindowSize(isNarrow);', 'queries the window'],
   [SCRIPT, 'const { innerHeight } = window;', 'queries the window'],
   [SCRIPT, "useMedia('(pointer: fine) and (min-width: 900px)');", 'queries the window'],
   [SCRIPT, "const style = { height: '50vh' };", 'window unit'],
@@ -43,8 +48,8 @@ it.each([
   [SHEET, '@media (pointer: coarse), (hover: none), (forced-colors: active), (prefers-reduced-motion), print { .a { width: 0; } }'],
   [SHEET, '@container log (max-width: 30em) { .a { width: 50cqw; } }'],
   [SHEET, ':root[data-theme="dark"] [data-hue="1"], :root:not([data-mode="projector"]) [aria-pressed], .a[data-highlighted] {}'],
-  [SHEET, '/* Not 100vw, nor @media (--phone). */'],
-  [SCRIPT, "useMedia('(pointer: coarse)'); // not PHONE"],
+  [SHEET, '/* Not 100vw, nor @media (width < 9em). */'],
+  [SCRIPT, "useMedia('(pointer: coarse)'); // not innerWidth"],
   [SCRIPT, "const isDark = document.documentElement.dataset.theme === 'dark';"],
   [SCRIPT, "const label = 'a'; function fit(width: number) { return 'b'; }"],
 ])('allows %s with %s', (file, text) => {

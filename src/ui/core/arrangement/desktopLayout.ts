@@ -19,6 +19,8 @@ export interface LayoutInput {
   /** The selected item is a question. */
   readonly hasQuestion?: boolean;
   readonly isConsoleOpen: boolean;
+  /** The list of changes stands below the log. */
+  readonly hasChanges: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
 
@@ -38,6 +40,8 @@ export interface DesktopLayout {
   /** Beside a task, the cluster lacks width more than height, so its quick actions take two rows. */
   readonly hasTwoActionRows: boolean;
   readonly isLogBelowStage: boolean;
+  /** The log in the column takes the largest type that its width allows. */
+  readonly isLogEnlarged: boolean;
   /** The Store has this height while it stands below the cluster, px. */
   readonly storeHeight: number | undefined;
   /** The number of keys for which the table of data gets room. With 0, it shows only below a maximized log. */
@@ -65,7 +69,7 @@ export function hasPanelColumn({
   isPresentationMode,
   text,
 }: Pick<LayoutInput, 'width' | 'isPresentationMode' | 'text'>): boolean {
-  return text === undefined && width >= (isPresentationMode ? 2400 : 1600);
+  return text === undefined && width >= (isPresentationMode ? 2400 : 1500);
 }
 
 /** The height of the lowest window in which this panel stands below the view, px. The inspector's content must not scroll. */
@@ -124,10 +128,26 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     isLowForAnswer,
     hasTwoActionRows,
     isLogBelowStage,
+    isLogEnlarged:
+      column === 'largeLog' || (column === 'log' && text === 'task' && wantsLargeLog(input) && hasRoomForLargeLog(input)),
     storeHeight,
     dataRows: dataRowsOf(input),
     hasLegendAboveData: height >= TALL_HEIGHT && !input.isPresentationMode,
   };
+}
+
+/** A task's log is large if the text speaks of it, or if nothing below it has a use for the height. */
+function wantsLargeLog({ subject, drawn, panel, hasChanges }: LayoutInput): boolean {
+  return panel === undefined && (subject?.region === 'log' || !(drawn.card || hasChanges));
+}
+
+/** The lowest window in which the large log of five members fits above a card and the console; px. */
+const LARGE_LOG_HEIGHTS = { least: 720, leastInPresentation: 820, perMember: 45 };
+
+function hasRoomForLargeLog({ height, isPresentationMode, memberCount }: LayoutInput): boolean {
+  const { least, leastInPresentation, perMember } = LARGE_LOG_HEIGHTS;
+  const needed = (isPresentationMode ? leastInPresentation : least) + Math.max(0, memberCount - 5) * perMember;
+  return height >= needed;
 }
 
 /** The lowest window in which five members have a table of two keys, and the height that each further key or member needs; px. */

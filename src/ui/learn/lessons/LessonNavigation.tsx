@@ -26,7 +26,7 @@ export function LessonNavigation() {
   const isChallenge = current.where === 'challenge';
   if (isProjected && isChallenge) return undefined;
   return (
-    <div className={styles.navigation} data-form={form} data-after-challenge={isChallenge || undefined}>
+    <div className={styles.navigation} data-form={form}>
       {current.where === 'between' && form !== 'compact' && <Prediction current={current} />}
       {isInScene(current) && !current.isTakenOver ? (
         <StepButtons current={current} />

@@ -10,7 +10,7 @@ import { createSceneRun } from '../../inlineRun.ts';
 
 export const LAPTOP = { width: 1366, height: 657 };
 export const TALL = { width: 1366, height: 900 };
-export const WIDE = { width: 1920, height: 1000 };
+export const WIDE = { width: 1920, height: 1100 };
 export const PHONE = { width: 390, height: 664 };
 
 export function openRun() {
@@ -22,6 +22,7 @@ export function openRun() {
 /** @param storage `value` holds the stored settings */
 export function visit(size = LAPTOP, storage: { value?: unknown } = {}, run = openRun()) {
   const root = {
+    dataset: {},
     ownerDocument: {
       defaultView: {
         get innerWidth() {
@@ -30,7 +31,7 @@ export function visit(size = LAPTOP, storage: { value?: unknown } = {}, run = op
         get innerHeight() {
           return size.height;
         },
-        matchMedia: () => ({ matches: size.width < 900 || size.height < 460 }),
+        getComputedStyle: () => ({ fontSize: '16px' }),
       },
     },
   } as unknown as HTMLElement;

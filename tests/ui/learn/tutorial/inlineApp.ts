@@ -8,7 +8,6 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import type { ConsoleStore } from '../../../../src/ui/core/consoles/consoles.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { PHONE } from '../../../../src/ui/core/theme/mediaQueries.ts';
 import { openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { rowWithId } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { consoleRegistryOf } from '../../../../src/ui/regions/console/appConsoles.ts';
@@ -46,12 +45,12 @@ export function createInlineApp(isPhone: boolean): AppServices {
   stubWebStorage('sessionStorage');
   vi.stubGlobal('Worker', InlineWorker);
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  vi.stubGlobal('matchMedia', (query: string) => ({ matches: isPhone && query === PHONE }));
+  vi.stubGlobal('innerWidth', isPhone ? 390 : 1024);
   const app = createAppServices(document.documentElement, createSettings(undefined), createSceneRun('single'), () =>
     createSceneRun('single'),
   );
   onTestFinished(() => app.runs.getState().run.dispose());
-  return { ...app, media: (query) => matchMedia(query) };
+  return app;
 }
 
 export function openRowWithId(app: AppServices, id: number): Promise<void> {

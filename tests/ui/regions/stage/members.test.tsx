@@ -90,8 +90,12 @@ it.each([
   expect(textsAt(4_000)[1]).toContain('term 2');
 });
 
-it.each([1, 1.25])('keeps the term inside the ring of the smallest member that holds it, at scale %d', (scale) => {
-  const layout = { ...layoutStage(3, { width: 700, height: 500 }), ...memberSizes(MIN_TERM_RADIUS * scale, scale, 'narrow') };
+it.each([
+  { scale: 1, minFontSize: 12 },
+  { scale: 1.25, minFontSize: 15 },
+  { scale: 1.25, minFontSize: 16 },
+])('keeps the term inside the ring of the smallest member that holds it, with %o', (type) => {
+  const layout = { ...layoutStage(3, { width: 700, height: 500 }), ...memberSizes(MIN_TERM_RADIUS * type.scale, type, 'narrow') };
   const term = draw(open(3, CRASH, 4_000), layout)[1]?.querySelector('[data-member-term]');
   expect(term?.textContent).toBe('term 2');
   const attribute = (name: string): number => Number(term?.querySelectorAll('text')[1]?.getAttribute(name));

@@ -4,7 +4,7 @@
 import { type CSSProperties, memo } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
-import { useArrangement, useFrame, useIsStarting } from '../../../core/hooks.ts';
+import { useActivity, useArrangement, useFrame, useHasChallenge, useIsStarting } from '../../../core/hooks.ts';
 import { REM } from '../../../core/theme/pageScale.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { TextFormContext } from '../../../core/views/textForm.ts';
@@ -69,16 +69,26 @@ const Task = memo(function Task({ hasHeadline }: { readonly hasHeadline: boolean
   const text = useArrangement(({ desktop }) => desktop.text);
   const isColumn = text === 'task';
   const hasTask = useArrangement((shown) => shown.hasTask);
+  const steps = useSteps();
   return (
     <TextFormContext value={isColumn ? 'column' : 'wide'}>
-      <section className={styles.task} data-has-task={hasTask || undefined}>
+      <section className={styles.task} data-has-task={hasTask || undefined} data-steps={steps}>
         <LessonHeader>{text === undefined && <LessonNavigation />}</LessonHeader>
         <div className={styles.taskText} data-region="task">
           <TaskText />
         </div>
-        {hasHeadline && <HeadlineArea form="column" />}
         {isColumn && <LessonNavigation />}
+        {hasHeadline && <HeadlineArea form="column" />}
       </section>
     </TextFormContext>
   );
 });
+
+/** Whose steps the user goes through with Next. A challenge has none, and neither has a cluster that the user has taken over. */
+function useSteps(): 'lesson' | 'companion' | undefined {
+  const type = useActivity((activity) => activity.type);
+  const hasChallenge = useHasChallenge();
+  const { quickActions } = useDrawn();
+  if (type === 'tutorial') return 'companion';
+  return type === 'lesson' && !hasChallenge && !quickActions ? 'lesson' : undefined;
+}

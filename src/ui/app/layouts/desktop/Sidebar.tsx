@@ -37,7 +37,7 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
       {hasTabs && <ViewTabs toolsRef={setTools} />}
       <div className={styles.views}>
         <ToolsSlot value={slot}>
-          {hasLog && drawn.log && <LogView isEnlarged={column === 'largeLog'} />}
+          {hasLog && drawn.log && <LogView isEnlarged={layout.isLogEnlarged} />}
           {isStoreColumn(column) && <StoreView />}
           {isTimeView(column) && <TimeViewArea view={column} hasHeader={!hasTabs} />}
         </ToolsSlot>

@@ -94,19 +94,20 @@ export function valueHeight({ fontSize }: MemberSizes): number {
 export const MINI_LOG_PADDING = 4;
 const MAX_MINI_CELLS = 4;
 
-export function miniLogFontSize({ scale, minFontSize }: MemberSizes): number {
+/** Of a mini log, and the least of the term inside a member. */
+export function noteFontSize({ scale, minFontSize }: MemberSizes): number {
   return Math.max(minFontSize, Math.round(12 * scale));
 }
 
 /** With the padding above it; 0 without a mini log. */
 export function miniLogHeight(sizes: MemberSizes): number {
-  return sizes.hasMiniLog ? Math.round(1.4 * miniLogFontSize(sizes)) + MINI_LOG_PADDING + 1 : 0;
+  return sizes.hasMiniLog ? Math.round(1.4 * noteFontSize(sizes)) + MINI_LOG_PADDING + 1 : 0;
 }
 
 /** The number of cells that have room for indexes up to this one. Two are needed for "…" and an entry. */
 export function miniCellCount(sizes: MemberSizes, lastIndex: number): number {
   // A monospaced digit has 0.6 em, and a cell needs 8 px for its borders and its gap.
-  const pitch = String(lastIndex).length * 0.6 * miniLogFontSize(sizes) + 8;
+  const pitch = String(lastIndex).length * 0.6 * noteFontSize(sizes) + 8;
   return Math.max(2, Math.min(MAX_MINI_CELLS, Math.floor((minValueWidth(sizes) - 2 * MINI_LOG_PADDING) / pitch)));
 }
 

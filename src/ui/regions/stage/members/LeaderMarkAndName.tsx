@@ -1,6 +1,6 @@
 /** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
 import type { RingLayout } from '../geometry/layoutTypes.ts';
-import { hasTermInside, leaderMarkWidth } from '../geometry/memberBounds.ts';
+import { hasTermInside, leaderMarkWidth, noteFontSize } from '../geometry/memberBounds.ts';
 import type { Box } from '../geometry/primitives.ts';
 import { bandedCrownPath, leaderMarkPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
@@ -23,9 +23,10 @@ export function LeaderMark({ layout, band }: { readonly layout: RingLayout; read
 const TERM_INSET = 3;
 
 /** The line of the term inside a member, px. Its baseline is relative to the centre, and its width fits the ring there. */
-export function termLine({ radius, minFontSize }: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
+export function termLine(layout: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
   // Text is at least 16 px in presentation mode.
-  const fontSize = round(Math.max(minFontSize, radius * 0.32));
+  const { radius } = layout;
+  const fontSize = round(Math.max(noteFontSize(layout), radius * 0.32));
   // In a small member, the line moves up to where the disc is wider.
   const baseline = round(Math.min(fontSize * 0.55 + radius * 0.2, radius * 0.39));
   return { fontSize, baseline, width: 2 * Math.sqrt((radius - TERM_INSET) ** 2 - baseline ** 2) };

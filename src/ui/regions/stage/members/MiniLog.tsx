@@ -7,7 +7,7 @@ import { termHue } from '../../../core/theme/termHue.ts';
 import { useAnimatesChanges, useIsChangeAnimated } from '../../../core/useAnimatesChanges.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import type { MemberSizes } from '../geometry/layoutTypes.ts';
-import { MINI_LOG_PADDING, miniLogFontSize, miniLogHeight } from '../geometry/memberBounds.ts';
+import { MINI_LOG_PADDING, miniLogHeight, noteFontSize } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './MiniLog.module.css';
 
@@ -30,7 +30,7 @@ export function MiniLog({ log: { cells, commitIndex, committedCells }, sizes, wi
     <g
       transform={`translate(${round(MINI_LOG_PADDING + 1 - width / 2)} ${MINI_LOG_PADDING})`}
       className={styles.log}
-      fontSize={miniLogFontSize(sizes)}
+      fontSize={noteFontSize(sizes)}
       data-mini-log
       data-is-down={commitIndex === undefined || undefined}
     >

@@ -48,7 +48,8 @@ function emulate(screen: Scene['screen']): void {
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(height);
   document.head.innerHTML = `<style>${readFileSync(TOKENS, 'utf8').replace(/\s+/g, ' ')}</style>`;
   document.documentElement.dataset.mode = screen === 'projector' ? 'projector' : 'desktop';
-  document.documentElement.style.setProperty('--member-radius', `${radius}px`);
+  document.documentElement.dataset.widthBelow = '1600';
+  document.documentElement.style.setProperty('--member-radius', `${radius}`);
 }
 
 /** Returns a function that lists what a canvas shows. */
