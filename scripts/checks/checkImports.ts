@@ -3,7 +3,8 @@
  * and folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct
  * names, long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses
  * browser storage, only `ui/session` replaces the run, only layouts know the window (scripts/checks/ownBox.ts), and no style sheet
- * uses `:has()`. It also applies scripts/checks/readability.ts. Prints each violation as `file:line reason`, then a count.
+ * uses `:has()`. It also applies scripts/checks/readability.ts and scripts/checks/sharedControls.ts.
+ * Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -17,6 +18,7 @@ import { importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { checkOwnBox } from './ownBox.ts';
 import { findWideComments, readabilityError } from './readability.ts';
+import { findRestyledControls, sharedControlError } from './sharedControls.ts';
 import { isNode, type Node, parse, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
 import { uiImportError } from './uiFolders.ts';
@@ -36,6 +38,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findHasSelectors(file, text) : [])),
     ...[...texts].flatMap(([file, text]) => checkLength(file, text)),
     ...[...texts].flatMap(([file, text]) => findWideComments(file, text)),
+    ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findRestyledControls(file, text) : [])),
     ...checkOwnBox(texts),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
@@ -115,6 +118,7 @@ function readSource(file: string, text: string): Source {
     const why =
       defaultExportError(node) ??
       readabilityError(node) ??
+      sharedControlError(node, file) ??
       rawColumnOf(node, parent, field, file) ??
       (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file));
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });

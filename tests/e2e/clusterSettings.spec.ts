@@ -19,6 +19,28 @@ test('a changed setting is compared with the current run, and starts a new clust
   await expect(fsync).toBeFocused();
   await expect(fsync).toHaveAccessibleDescription(/Enter 0 to 10000/);
 
+  await test.step('the title and the actions stay while the body scrolls, unless they would leave it no room', async () => {
+    const size = page.viewportSize() ?? { width: 1280, height: 720 };
+    const body = dialog.locator('[data-dialog-body]');
+    const close = dialog.getByRole('button', { name: 'Close' });
+    const start = dialog.getByRole('button', { name: 'Start new cluster' });
+    await page.setViewportSize({ width: 390, height: 664 });
+    await close.press('End');
+    await expect(dialog.getByRole('radio').last()).toBeInViewport();
+    await close.press('Home');
+    await expect(dialog.getByRole('radio').last()).not.toBeInViewport();
+    await expect(start).toBeInViewport({ ratio: 1 });
+    await fsync.focus();
+    await expect(close).toBeInViewport({ ratio: 1 });
+
+    await page.setViewportSize({ width: 320, height: 256 });
+    await expect.poll(() => body.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+    await start.focus();
+    await expect(start).toBeInViewport();
+    await expect(close).not.toBeInViewport();
+    await page.setViewportSize(size);
+  });
+
   await fsync.fill('５０');
   await test.step('a selection that ends on the backdrop leaves the dialog open', async () => {
     await fsync.hover();

@@ -34,7 +34,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await options.nth(exercise.answer === 0 ? 1 : 0).press('Enter');
     await page.keyboard.press('Enter');
     await expect(verdict).toBeFocused();
-    const scrolled = await dialog.evaluate(({ scrollTop }) => scrollTop);
+    const scrolled = await dialog.locator('[data-dialog-body]').evaluate(({ scrollTop }) => scrollTop);
     expect((await boxOf(options.first())).y + scrolled, 'the options keep their place').toBeCloseTo(option.y, -1);
     await expect(verdict).toContainText(/Incorrect.*(Missed rule|Your log stays)/);
     await expectAccessible(page, { within: 'dialog' });

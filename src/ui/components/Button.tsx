@@ -12,6 +12,11 @@ export function Button({ kind, className, ...props }: ButtonProps) {
   return <button type="button" className={classes} data-kind={kind} {...props} />;
 }
 
+/** The primary button of a form. */
+export function SubmitButton(props: Omit<ButtonProps, 'kind' | 'className'>) {
+  return <button type="submit" className={controls.button} data-kind="primary" {...props} />;
+}
+
 interface IconButtonProps extends Omit<ButtonProps, 'children'> {
   readonly icon: IconName;
   /** The accessible name. */
@@ -26,6 +31,7 @@ export function IconButton({ icon, label, ...props }: IconButtonProps) {
   );
 }
 
+/** It comes last in its row, after Maximize. */
 export function CloseButton(props: Omit<IconButtonProps, 'icon' | 'kind'>) {
   return <IconButton icon="close" kind="quiet" {...props} />;
 }

@@ -1,8 +1,22 @@
-/** A modal dialog with a title and a close button. It takes the focus and restores it. Esc or a click on the backdrop closes it. */
-import { type CSSProperties, type KeyboardEventHandler, type ReactNode, type RefObject, useId, useRef } from 'react';
+/**
+ * A modal dialog. Its title, its close button and its `DialogActions` stay in place while the body scrolls. It takes the focus and
+ * restores it. Esc or a click on the backdrop closes it.
+ */
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useMessages } from '../core/appContext.tsx';
 import { CloseButton } from './Button.tsx';
 import styles from './Dialog.module.css';
+import { ActionsSlot } from './DialogActions.tsx';
+import { scrollByKey } from './scrollByKey.ts';
 import { useModal } from './useModal.ts';
 
 const WIDTHS = { text: '35rem', page: '47.5rem', content: 'fit-content' };
@@ -15,16 +29,28 @@ interface DialogProps {
   readonly isTopAligned?: boolean;
   /** Gets the focus when the dialog opens. The default is its first required field, or else its first control. */
   readonly initialFocus?: RefObject<HTMLElement | null>;
-  readonly onKeyDown?: KeyboardEventHandler;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, size, isTopAligned, initialFocus, onKeyDown, onClose, children }: DialogProps) {
+export function Dialog({ title, size, isTopAligned, initialFocus, onClose, children }: DialogProps) {
   const dialog = useModal(initialFocus);
   const titleId = useId();
   const { chrome } = useMessages();
   const isBackdropClick = useRef(false);
+  const frame = useRef<HTMLDivElement>(null);
+  const body = useRef<HTMLDivElement>(null);
+  // The footer exists before the first render, so that its buttons can take the initial focus.
+  const [footer] = useState(createFooter);
+  useLayoutEffect(() => frame.current?.append(footer), [footer]);
+
+  function scrollBody(event: KeyboardEvent): void {
+    const { target } = event;
+    const isBesideBody = target instanceof HTMLButtonElement ? !body.current?.contains(target) : target === dialog.current;
+    if (!isBesideBody || event.defaultPrevented || body.current === null) return;
+    if (scrollByKey(body.current, event.key)) event.preventDefault();
+  }
+
   const style: CSSProperties & Record<'--width', string> = {
     '--width': typeof size === 'number' ? `calc(${size} * var(--fs-2))` : WIDTHS[size],
   };
@@ -37,7 +63,7 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onKeyDown, onC
       data-top-aligned={isTopAligned || undefined}
       aria-labelledby={titleId}
       onClose={onClose}
-      onKeyDown={onKeyDown}
+      onKeyDown={scrollBody}
       // The backdrop's events target the dialog element, but so does the click that ends a drag into or out of the body.
       onPointerDown={({ target }) => {
         isBackdropClick.current = target === dialog.current;
@@ -49,13 +75,27 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onKeyDown, onC
         if (isBackdropClick.current && target === dialog.current) onClose();
       }}
     >
-      <div className={styles.body}>
+      <div ref={frame} className={styles.frame}>
         <header className={styles.header}>
           <h2 id={titleId}>{title}</h2>
           <CloseButton label={chrome.close} onClick={onClose} />
         </header>
-        {children}
+        <div ref={body} className={styles.body} data-dialog-body>
+          <ActionsSlot value={footer}>{children}</ActionsSlot>
+        </div>
       </div>
     </dialog>
   );
+}
+
+function createFooter(): HTMLElement {
+  const footer = document.createElement('footer');
+  footer.className = styles.footer ?? '';
+  return footer;
+}
+
+/** Scrolls the dialog around an element to its start. In a low window, the whole dialog scrolls instead of its body. */
+export function scrollDialogToStart(element: Element): void {
+  element.closest('[data-dialog-body]')?.scrollTo(0, 0);
+  element.closest('dialog')?.scrollTo(0, 0);
 }

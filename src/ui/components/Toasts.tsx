@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
 import { DISMISS_AFTER_MS, isToastDrawn } from '../core/stores/toasts.ts';
-import { Icon } from './Icon.tsx';
+import { CloseButton } from './Button.tsx';
 import styles from './Toasts.module.css';
 
 interface ToastsProps {
@@ -63,9 +63,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
               {toast.button?.(messages) ?? messages.chrome.undo}
             </button>
           )}
-          <button type="button" className={styles.close} aria-label={messages.chrome.dismiss} onClick={dismiss}>
-            <Icon name="close" />
-          </button>
+          <CloseButton className={styles.close} label={messages.chrome.dismiss} onClick={dismiss} />
         </m.div>
       )}
     </div>

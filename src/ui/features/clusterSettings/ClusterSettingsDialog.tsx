@@ -1,6 +1,6 @@
 /** The cluster settings dialog: starts a new cluster with the settings, or replays the current run's actions under them. */
 
-import { useRef, useState } from 'react';
+import { useId, useRef, useState } from 'react';
 import {
   applySettings,
   CUSTOM_NETWORK,
@@ -12,9 +12,9 @@ import {
   type SettingFlag,
   settingsOf,
 } from '../../../workers/index.ts';
-import { Button } from '../../components/Button.tsx';
-import controls from '../../components/controls.module.css';
+import { Button, SubmitButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { compareSettings } from '../../session/comparison/compareSettings.ts';
@@ -28,6 +28,7 @@ import { SettingField } from './SettingField.tsx';
 export function ClusterSettingsDialog() {
   const app = useApp();
   const texts = useMessages().clusterSettings;
+  const formId = useId();
   const { scenario: current } = useRun();
   const defaults = defaultScenario(current.seed);
   const [values, setValues] = useState(() => settingsOf(current));
@@ -86,8 +87,8 @@ export function ClusterSettingsDialog() {
   return (
     <Dialog title={texts.title} size={72} onClose={close}>
       <form
+        id={formId}
         ref={form}
-        className={styles.form}
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
@@ -111,7 +112,7 @@ export function ClusterSettingsDialog() {
           hasCustom={settingsOf(current).network === CUSTOM_NETWORK}
           onChange={(network) => change({ network })}
         />
-        <footer className={styles.foot}>
+        <DialogActions>
           <div role="status" className={styles.warnings}>
             {values['pre-vote'] === 'false' && values['check-quorum'] === 'false' && <p data-tone="note">{texts.bothOff}</p>}
             {refusal !== undefined && <p>{refusal === 'unchanged' ? texts.unchanged : texts.refusal(refusal)}</p>}
@@ -120,10 +121,8 @@ export function ClusterSettingsDialog() {
             {texts.defaults}
           </Button>
           <Button onClick={compare}>{texts.compare}</Button>
-          <button type="submit" className={controls.button} data-kind="primary">
-            {texts.start}
-          </button>
-        </footer>
+          <SubmitButton form={formId}>{texts.start}</SubmitButton>
+        </DialogActions>
       </form>
     </Dialog>
   );

@@ -1,5 +1,7 @@
 /** The choice of a network preset, with its latencies and the members in each zone. */
+
 import { CUSTOM_NETWORK, NETWORK_NAMES, NETWORK_PRESETS, zoneOf } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ClusterSettingsDialog.module.css';
 
@@ -24,7 +26,7 @@ export function NetworkField({ value, members, hasCustom, onChange }: NetworkFie
     <fieldset className={styles.network} aria-describedby="setting-network-note">
       <legend>{texts.fields.network.label}</legend>
       {[...NETWORK_NAMES, ...(hasCustom ? ([CUSTOM_NETWORK] as const) : [])].map((each) => (
-        <label key={each}>
+        <label key={each} className={controls.choice}>
           <input type="radio" name="network" value={each} checked={each === value} onChange={() => onChange(each)} />
           {texts.networks[each]}
         </label>

@@ -5,6 +5,7 @@ import { goProgram } from '../../../console/index.ts';
 import { callLabel } from '../../../view/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { lastRequest } from '../../regions/console/lastRequest.ts';
@@ -69,10 +70,10 @@ export function GoProgramField({ text, firstLine, children }: GoProgramFieldProp
         rows={lineCount}
         value={text.trimEnd()}
       />
-      <div className={styles.foot}>
+      <p className={styles.setup}>{children}</p>
+      <DialogActions>
         <CopyButton field={field} text={text} labels={messages} />
-        <p>{children}</p>
-      </div>
+      </DialogActions>
     </>
   );
 }

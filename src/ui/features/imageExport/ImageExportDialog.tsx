@@ -2,7 +2,9 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../components/Button.tsx';
+import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import type { DisplayList } from '../../components/image/displayList.ts';
 import { type ImageType, toImageFile } from '../../components/image/imageFile.ts';
@@ -176,7 +178,7 @@ function RadioGroup<T extends string | number>({ legend, options, chosen, labelO
     <fieldset className={styles.choice}>
       <legend>{legend}</legend>
       {options.map((option) => (
-        <label key={option}>
+        <label className={controls.choice} key={option}>
           <input type="radio" name={legend} checked={option === chosen} onChange={() => onChoose(option)} />
           {labelOf(option)}
         </label>
@@ -207,10 +209,8 @@ function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButton
   const savePng = attempt(async () => downloadBlob(`${name}.png`, await file('png')));
   const saveSvg = attempt(async () => downloadBlob(`${name}.svg`, await file('svg')));
   return (
-    <footer className={styles.foot}>
-      <p className={styles.note} role="status">
-        {outcome === 'failed' ? messages.failed : messages.svgNote}
-      </p>
+    <DialogActions>
+      <p role="status">{outcome === 'failed' ? messages.failed : messages.svgNote}</p>
       {'ClipboardItem' in window && 'clipboard' in navigator && (
         <Button disabled={isStale} onClick={copy}>
           {outcome === 'copied' ? messages.copied : messages.copy}
@@ -222,6 +222,6 @@ function ExportButtons({ displayList, isStale, outputWidth, name }: ExportButton
       <Button kind="primary" disabled={isStale} onClick={savePng}>
         {messages.png}
       </Button>
-    </footer>
+    </DialogActions>
   );
 }

@@ -1,5 +1,7 @@
 /** The two fields of the export dialog that choose the log's first and last index. */
+
 import { useId } from 'react';
+import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ImageExportDialog.module.css';
 
@@ -24,7 +26,7 @@ export function RangeFields({ text, newest, error, onChange }: RangeFieldsProps)
     <fieldset className={styles.choice}>
       <legend>{messages.legend(newest)}</legend>
       {(['from', 'to'] as const).map((end) => (
-        <label key={end}>
+        <label key={end} className={controls.choice}>
           {messages[end]}
           <input
             className={styles.index}

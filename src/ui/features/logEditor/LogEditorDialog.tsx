@@ -211,12 +211,11 @@ function LogEditor() {
           <ExamTools figure={figure} verdict={verdict} />
         </section>
       </div>
-      <footer className={styles.foot}>
-        <RunFromHere analysis={analysis} />
+      <RunFromHere analysis={analysis}>
         <Button className={styles.toExam} onClick={showExamTools}>
           {texts.examTools}
         </Button>
-      </footer>
+      </RunFromHere>
     </div>
   );
 }

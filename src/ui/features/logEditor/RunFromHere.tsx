@@ -1,19 +1,23 @@
-/** The button that starts the engine with a figure's logs, beside what to know before pressing it. */
+/** The log editor's actions: the button that starts the engine with a figure's logs, and what to know before pressing it. */
+import type { ReactNode } from 'react';
 import type { Figure, FigureVerdict } from '../../../figures/index.ts';
 import { describeBrokenRule } from '../../../i18n/index.ts';
 import { MAX_PRESET_TERM, openSavedRun } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './LogEditorDialog.module.css';
 import { scenarioOfFigure, unstartedRun } from './runs.ts';
 
-export function RunFromHere({
-  analysis,
-}: {
+interface RunFromHereProps {
   readonly analysis: { readonly figure: Figure; readonly verdict: FigureVerdict } | undefined;
-}) {
+  /** The dialog's other buttons. */
+  readonly children: ReactNode;
+}
+
+export function RunFromHere({ analysis, children }: RunFromHereProps) {
   const app = useApp();
   const messages = useMessages();
   const texts = messages.logEditor;
@@ -38,14 +42,24 @@ export function RunFromHere({
   }
 
   return (
-    <div className={styles.run}>
-      <Button kind="primary" aria-disabled={!scenario?.ok} aria-describedby="log-editor-run-note" onClick={start}>
-        {scenario?.ok && warning !== undefined ? texts.runAnyway : texts.run}
-      </Button>
-      <p id="log-editor-run-note" className={styles.hint}>
-        {warning !== undefined && <strong>{warning} </strong>}
+    <>
+      <p id="log-editor-run-note" className={`${styles.hint} ${styles.runNote}`}>
         {scenario?.ok !== false && texts.differences}
       </p>
-    </div>
+      <DialogActions>
+        <p id="log-editor-run-warning" className={styles.hint}>
+          <strong>{warning}</strong>
+        </p>
+        {children}
+        <Button
+          kind="primary"
+          aria-disabled={!scenario?.ok}
+          aria-describedby="log-editor-run-warning log-editor-run-note"
+          onClick={start}
+        >
+          {scenario?.ok && warning !== undefined ? texts.runAnyway : texts.run}
+        </Button>
+      </DialogActions>
+    </>
   );
 }

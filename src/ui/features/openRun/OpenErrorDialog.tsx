@@ -4,6 +4,7 @@ import { formatRunReadError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -37,9 +38,9 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
         )}
         <p className={styles.note}>{text.unchanged}</p>
         {name !== '' && (
-          <footer className={styles.foot}>
+          <DialogActions>
             <Button onClick={another}>{messages.snapshotRestore.another}</Button>
-          </footer>
+          </DialogActions>
         )}
       </div>
     </Dialog>

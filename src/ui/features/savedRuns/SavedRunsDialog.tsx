@@ -1,9 +1,8 @@
 /** The dialog that saves the current run under a name. It also lists the stored runs, and adds dropped files to them. */
 
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { Button } from '../../components/Button.tsx';
+import { Button, SubmitButton } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
-import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
@@ -28,12 +27,12 @@ export function SavedRunsDialog() {
         {summaries !== undefined && <SaveForm library={library} />}
         <PartialLessonNote className={styles.note} />
         <RunLists library={library} />
-        <footer className={styles.foot}>
+        <div className={styles.add}>
           <Button kind="quiet" onClick={() => chooseFile((file) => void add([file]))}>
             {messages.add}
           </Button>
           <span className={styles.drop}>{messages.drop}</span>
-        </footer>
+        </div>
       </div>
       <FrameDownloadNote />
     </Dialog>
@@ -76,11 +75,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
         value={name}
         onChange={(event) => setName(event.target.value)}
       />
-      {canSave && (
-        <button type="submit" className={controls.button} data-kind="primary">
-          {messages.save}
-        </button>
-      )}
+      {canSave && <SubmitButton>{messages.save}</SubmitButton>}
       {(!canSave || isFull) && (
         <Button kind={canSave ? undefined : 'primary'} onClick={() => void library.download(name)}>
           {messages.export}

@@ -3,13 +3,15 @@
  * can open that.
  */
 
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError } from '../../../i18n/index.ts';
 import { playingChallenge } from '../../../lessons/index.ts';
 import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
+import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -79,18 +81,18 @@ export function ShareDialog() {
       {(shownLink ?? noLinkReason) !== undefined && (
         <div className={styles.content}>
           {shownLink !== undefined && opensOnOtherDevices(shownLink) && <LinkQrCode link={shownLink} />}
-          <div className={styles.actions}>
+          <div className={styles.options}>
             <p>{noLinkReason ?? intro}</p>
             <PartialLessonNote className={styles.local} />
             {challenge && (
-              <label>
-                <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />{' '}
+              <label className={controls.choice}>
+                <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />
                 {messages.withAttempt}
               </label>
             )}
             {start === undefined && (
-              <label>
-                <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} />{' '}
+              <label className={controls.choice}>
+                <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} />
                 {messages.playFromStart}
               </label>
             )}
@@ -100,9 +102,10 @@ export function ShareDialog() {
             ) : (
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
-            {shownLink !== undefined && <LinkField link={shownLink} />}
-            <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
-            {internals && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
+            <LinkAndActions link={shownLink}>
+              {internals && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
+              <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
+            </LinkAndActions>
           </div>
         </div>
       )}
@@ -133,7 +136,7 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
     <>
       <Button onClick={() => void save().catch(() => actions.reportChunkError())}>{messages.save}</Button>
       {errorText !== undefined && (
-        <p role="alert">
+        <p className={styles.unsaved} role="alert">
           {messages.unsaved} {errorText.why} <code translate="no">{errorText.where}</code>
         </p>
       )}
@@ -197,23 +200,32 @@ function LinkQrCode({ link }: { readonly link: string }) {
   );
 }
 
-function LinkField({ link }: { readonly link: string }) {
+/** @param children the dialog's other buttons */
+function LinkAndActions({ link, children }: { readonly link: string | undefined; readonly children: ReactNode }) {
   const messages = useShareMessages();
   const field = useRef<HTMLInputElement>(null);
-  const first = useRef<HTMLButtonElement>(null);
+  const copyButton = useRef<HTMLButtonElement>(null);
+  const hasLink = link !== undefined;
   // Focus the most likely action. A modal dialog would otherwise focus its first control.
-  useEffect(() => first.current?.focus(), []);
+  useEffect(() => {
+    if (hasLink) copyButton.current?.focus();
+  }, [hasLink]);
   return (
     <>
-      <input
-        ref={field}
-        className={styles.link}
-        aria-label={messages.link}
-        readOnly
-        value={link}
-        onFocus={(event) => event.currentTarget.select()}
-      />
-      <CopyButton ref={first} field={field} text={link} labels={messages} />
+      {hasLink && (
+        <input
+          ref={field}
+          className={styles.link}
+          aria-label={messages.link}
+          readOnly
+          value={link}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      )}
+      <DialogActions>
+        {children}
+        {hasLink && <CopyButton ref={copyButton} field={field} text={link} labels={messages} />}
+      </DialogActions>
     </>
   );
 }

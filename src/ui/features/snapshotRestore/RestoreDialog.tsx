@@ -3,15 +3,15 @@
  * invalid.
  */
 
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { membersToRestore, restoreFaults } from '../../../view/index.ts';
 import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
-import { Button } from '../../components/Button.tsx';
+import { Button, SubmitButton } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
-import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import notice from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { carrySessions } from '../../core/consoles/carriedSessions.ts';
@@ -33,7 +33,7 @@ export function RestoreDialog({ file: snapshotFile }: OverlayProps['restore']) {
   const content = useRef<HTMLDivElement>(null);
   // Focus the primary button; a modal dialog would focus its first control.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each file
-  useEffect(() => content.current?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [snapshotFile]);
+  useEffect(() => content.current?.closest('dialog')?.querySelector<HTMLElement>('[data-kind="primary"]')?.focus(), [snapshotFile]);
   const dismiss = () => overlay.getState().close('restore');
   return (
     <Dialog title={(snapshotFile.outcome.ok ? labels.title : labels.refused)(snapshotFile.name)} size="text" onClose={dismiss}>
@@ -64,6 +64,7 @@ function RestoreForm({
   const messages = useMessages();
   const app = useApp();
   const run = useRun();
+  const formId = useId();
   const isWithinRun = isDrill(run) || store.file === backupOf(run);
   const { internals } = useDisclosure();
   const [listedMembers] = useState(() => membersToRestore(run.frame(), run.scenario, snapshotFile.initialCluster));
@@ -80,6 +81,7 @@ function RestoreForm({
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marksCompacted ? ' \\\n  --mark-compacted' : ''}`;
   return (
     <form
+      id={formId}
       onSubmit={(event) => {
         event.preventDefault();
         if (!options.ok) {
@@ -165,12 +167,10 @@ function RestoreForm({
       <pre translate="no" className={styles.command} tabIndex={0}>
         {`etcdutl snapshot restore backup.db --name=${first} \\\n  --initial-advertise-peer-urls=http://${first}:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
-      <footer className={notice.foot}>
+      <DialogActions>
         <Button onClick={onDone}>{labels.cancel}</Button>
-        <button type="submit" className={controls.button} data-kind="primary">
-          {labels.start}
-        </button>
-      </footer>
+        <SubmitButton form={formId}>{labels.start}</SubmitButton>
+      </DialogActions>
     </form>
   );
 }
@@ -213,9 +213,9 @@ function InvalidFile({ fileError }: InvalidFileProps) {
         </pre>
       )}
       <p className={notice.note}>{labels.unchanged}</p>
-      <footer className={notice.foot}>
+      <DialogActions>
         <Button onClick={() => chooseFile((file) => void openFiles(app, [file]))}>{labels.another}</Button>
-      </footer>
+      </DialogActions>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** The dialog that starts, changes and stops the background workload. */
-import { type FormEvent, useState } from 'react';
+
+import { type FormEvent, useId, useState } from 'react';
 import {
   DEFAULT_WORKLOAD,
   MAX_WORKLOAD_KEYS,
@@ -9,9 +10,9 @@ import {
   WORKLOAD_TIMEOUT,
   type Workload,
 } from '../../../view/index.ts';
-import { Button } from '../../components/Button.tsx';
-import controls from '../../components/controls.module.css';
+import { Button, SubmitButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
@@ -26,6 +27,7 @@ const FIELDS = [
 
 export function WorkloadDialog() {
   const messages = useMessages().workload;
+  const formId = useId();
   const { actions, overlay } = useApp();
   const run = useRun();
   // While playback is paused, the latest settings may not have been executed yet.
@@ -55,7 +57,7 @@ export function WorkloadDialog() {
 
   return (
     <Dialog title={messages.title} size="text" onClose={close}>
-      <form onSubmit={submit}>
+      <form id={formId} onSubmit={submit}>
         <p className={content.intro}>{messages.lead(WORKLOAD_KEY_PREFIX, WORKLOAD_TIMEOUT / 1_000_000)}</p>
         {FIELDS.map(({ name, least, most }) => (
           <div key={name} className={styles.field}>
@@ -74,12 +76,10 @@ export function WorkloadDialog() {
             </span>
           </div>
         ))}
-        <div className={content.foot}>
+        <DialogActions>
           {current !== undefined && <Button onClick={stop}>{messages.stop}</Button>}
-          <button type="submit" className={controls.button} data-kind="primary">
-            {current === undefined ? messages.start : messages.apply}
-          </button>
-        </div>
+          <SubmitButton form={formId}>{current === undefined ? messages.start : messages.apply}</SubmitButton>
+        </DialogActions>
       </form>
     </Dialog>
   );

@@ -7,6 +7,7 @@ import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { thisCopy } from '../../core/thisCopy.ts';
 import { type AssignmentDraft, draftRecord, EMPTY_DRAFT, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
@@ -68,7 +69,6 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
         <label className={styles.field} title={texts.languageNote}>
           {texts.language}
           <select
-            className={controls.field}
             value={draft.language}
             onChange={({ currentTarget: { value } }) =>
               change({ language: LANGUAGES.find(({ language }) => language === value)?.language ?? 'both' })
@@ -88,7 +88,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <OwnQuestions draft={draft} onChange={change} />
       <FigureQuestions draft={draft} onChange={change} />
       <Exercises draft={draft} onChange={change} />
-      <footer className={styles.foot}>
+      <DialogActions>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (
           <Button kind="quiet" onClick={() => change(cleared ?? EMPTY_DRAFT)}>
@@ -98,7 +98,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
         <Button kind="primary" onClick={create}>
           {thisCopy().linkUrl === undefined ? texts.createFile : texts.create}
         </Button>
-      </footer>
+      </DialogActions>
     </>
   );
 }

@@ -1,8 +1,10 @@
 /** The teacher's dialog: the assignments in this browser, the form for a new one, and the link and file of one that is made. */
+
 import { useState } from 'react';
 import type { Assignment } from '../../../assignments/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -51,14 +53,13 @@ export function AssignmentsDialog() {
               {created.isStored && mayEvict && texts.mayEvictAssignment}
             </p>
             <p className={content.intro}>{texts.answersInLink}</p>
-            <footer className={styles.foot}>
+            <DialogActions>
               <Button kind="quiet" onClick={() => setCreated(undefined)}>
                 {texts.back}
               </Button>
-              <span />
               <Button onClick={() => void openAssignment(app, created.assignment)}>{texts.tryAsStudent}</Button>
               <Button onClick={() => grade(created.assignment)}>{texts.gradeSubmissions}</Button>
-            </footer>
+            </DialogActions>
           </>
         )}
       </div>

@@ -1,9 +1,10 @@
 /** A practice item: asks for the student's name, then shows the exercises that are drawn from it, one at a time. */
 
-import { useState } from 'react';
+import { useId, useState } from 'react';
 import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
 import type { ExerciseId } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { submitForm } from '../../core/sandboxedFrame.ts';
@@ -30,9 +31,11 @@ export function ExercisesTask(props: ExercisesTaskProps) {
 
 function NameForm({ session, onBack }: ExercisesTaskProps) {
   const texts = useMessages().assignments;
+  const formId = useId();
   const { name } = useAssignmentState(session).progress;
   return (
     <form
+      id={formId}
       onSubmit={(event) => {
         event.preventDefault();
         session.fixName(name);
@@ -40,15 +43,14 @@ function NameForm({ session, onBack }: ExercisesTaskProps) {
     >
       <p className={content.intro}>{texts.askName}</p>
       <NameField session={session} />
-      <footer className={styles.foot}>
+      <DialogActions>
         <Button kind="quiet" onClick={onBack}>
           {texts.backToTasks}
         </Button>
-        <span />
-        <Button kind="primary" onClick={(event) => submitForm(event.currentTarget.form)}>
+        <Button kind="primary" form={formId} onClick={(event) => submitForm(event.currentTarget.form)}>
           {texts.fixName}
         </Button>
-      </footer>
+      </DialogActions>
     </form>
   );
 }

@@ -1,5 +1,7 @@
 /** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
+
 import { Button } from '../../components/Button.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -40,10 +42,9 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
         </ol>
       )}
       <SubmissionExport session={session} instruction={texts.sendToTeacher(thisCopy().linkUrl !== undefined)} />
-      <footer className={styles.foot}>
-        <span />
+      <DialogActions>
         <Button onClick={onBack}>{texts.backToTasks}</Button>
-      </footer>
+      </DialogActions>
     </>
   );
 }

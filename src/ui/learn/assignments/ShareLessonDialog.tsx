@@ -5,6 +5,7 @@ import { digestOf, documentOfLesson, type OwnLesson, writeDocumentFile } from '.
 import { formatDocumentError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -84,7 +85,7 @@ function LessonOffer({ lesson, hasErrors, onShareRun }: ShareLessonProps) {
           <p className={styles.warning}>{formatDocumentError(messages, file.error)}</p>
         )}
         {otherVersion && <p className={styles.warning}>{texts.otherVersion}</p>}
-        <footer className={styles.foot}>
+        <DialogActions>
           {onShareRun && (
             <Button kind="quiet" onClick={onShareRun}>
               {texts.shareRun}
@@ -95,12 +96,11 @@ function LessonOffer({ lesson, hasErrors, onShareRun }: ShareLessonProps) {
               {messages.share.exportImage}
             </Button>
           )}
-          <span />
           {otherVersion && <Button onClick={() => addToHomework(otherVersion)}>{texts.addStored}</Button>}
           {file.ok && (
             <Button onClick={() => addToHomework(lesson)}>{otherVersion ? texts.replaceStored : texts.addToHomework}</Button>
           )}
-        </footer>
+        </DialogActions>
       </div>
     </Dialog>
   );

@@ -1,5 +1,7 @@
 /** The confirmation before a student's name and work are discarded. It offers the submission so far. */
+
 import { Button } from '../../components/Button.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -15,11 +17,12 @@ export function StartOver({ session, onBack }: { readonly session: AssignmentSes
     <>
       <p className={styles.warning}>{texts.startOverWarning}</p>
       <SubmissionExport session={session} instruction={texts.keepSubmission} />
-      <footer className={styles.foot}>
+      <DialogActions>
         <Button onClick={confirm}>{texts.confirmStartOver}</Button>
+        {/* Keeps this button away from where a double click on Start over would land. */}
         <span />
         <Button onClick={onBack}>{texts.backToTasks}</Button>
-      </footer>
+      </DialogActions>
     </>
   );
 }

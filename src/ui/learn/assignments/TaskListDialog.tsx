@@ -1,8 +1,10 @@
 /** The student's view of an assignment: the list of tasks, its exercises, and handing in. */
+
 import { useState } from 'react';
 import type { Item, QuestionItem } from '../../../assignments/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -89,7 +91,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
                 );
               })}
             </ol>
-            <footer className={styles.foot}>
+            <DialogActions>
               <span role="status">{texts.doneCount(items.length - unfinished.length, items.length)}</span>
               <Button kind="quiet" onClick={() => setView('startOver')}>
                 {texts.startOver}
@@ -97,7 +99,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
               <Button kind={unfinished.length === 0 ? 'primary' : undefined} onClick={() => setView('handIn')}>
                 {texts.handIn}
               </Button>
-            </footer>
+            </DialogActions>
           </>
         )}
       </div>

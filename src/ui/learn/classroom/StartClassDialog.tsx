@@ -1,9 +1,10 @@
 /** The dialog that starts a class with the run's notes, one of My lessons, a path or a built-in lesson. */
+
 import { useState } from 'react';
 import { LESSONS, lessonsOf, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { Button } from '../../components/Button.tsx';
-import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
@@ -54,7 +55,7 @@ export function StartClassDialog() {
       <div className={styles.content}>
         <label>
           {messages.content}
-          <select className={controls.field} value={chosen?.key} onChange={({ target }) => setChosenKey(target.value)}>
+          <select value={chosen?.key} onChange={({ target }) => setChosenKey(target.value)}>
             {Object.entries(groups)
               .filter(([, group]) => group.length > 0)
               .map(([label, group]) => (
@@ -70,10 +71,7 @@ export function StartClassDialog() {
         </label>
         <p>{messages.intro}</p>
         <p>{messages.remoteKeys}</p>
-        <Button kind="primary" data-action="startClass" onClick={() => begin(false)}>
-          {messages.start}
-        </Button>
-        <Button onClick={() => begin(true)}>{messages.startWithNotes}</Button>
+
         {blocked !== undefined && (
           <p role="alert">
             {messages.popupBlocked}{' '}
@@ -83,6 +81,12 @@ export function StartClassDialog() {
           </p>
         )}
       </div>
+      <DialogActions>
+        <Button onClick={() => begin(true)}>{messages.startWithNotes}</Button>
+        <Button kind="primary" data-action="startClass" onClick={() => begin(false)}>
+          {messages.start}
+        </Button>
+      </DialogActions>
     </Dialog>
   );
 }

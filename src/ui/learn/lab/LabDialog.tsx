@@ -14,6 +14,7 @@ import {
 } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { listSwitches, SWITCH_GROUPS } from '../../components/unsafe/switchTable.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -69,7 +70,7 @@ export function LabDialog() {
           </ul>
         </section>
       ))}
-      <footer className={styles.foot}>
+      <DialogActions>
         <CounterexampleSearch unsafe={selected} onOpen={close} />
         <p role="status">
           {conflict !== '' && <b>{conflict} </b>}
@@ -79,7 +80,7 @@ export function LabDialog() {
         <Button kind="primary" onClick={start}>
           {texts.start}
         </Button>
-      </footer>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -1,8 +1,11 @@
 /** One exercise: what is given, the options, and after the first answer the verdict with its explanation. */
+
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { indexesOf } from '../../../assignments/index.ts';
 import { describeExercise, describeMistakes, describeOptions } from '../../../i18n/index.ts';
 import { type Choice, type Exercise, isChooseAll, isRightAnswer, mistakesOf } from '../../../practice/index.ts';
+import { scrollDialogToStart } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -42,7 +45,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   useEffect(() => {
     // The focus is free if its button is gone, and on Close in a new dialog. Any other control keeps it.
     if (!isFocusFree() && !document.activeElement?.matches('dialog header button')) return;
-    heading.current?.closest('dialog')?.scrollTo(0, 0);
+    if (heading.current !== null) scrollDialogToStart(heading.current);
     heading.current?.focus();
   }, []);
   const hasCharts = 'store' in exercise || exercise.kind === 'history';
@@ -85,7 +88,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
                 <div ref={verdict} className={styles.verdict} tabIndex={-1} data-result>
                   <Verdict exercise={exercise} choice={choice} />
                 </div>
-                {children && <div className={styles.actions}>{children}</div>}
+                {children && <DialogActions>{children}</DialogActions>}
               </div>
               {!hasCharts && <Explanation exercise={exercise} choice={choice} />}
             </>

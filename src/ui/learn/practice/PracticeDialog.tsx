@@ -55,10 +55,10 @@ export function PracticeDialog() {
             choice={choice}
             onAnswer={(answer) => practice.answer(answer, isRightAnswer(exercise, answer))}
           >
+            {'run' in exercise && <Button onClick={() => showInRun(app, exercise, texts.runTitle)}>{texts.showInRun}</Button>}
             <Button kind="primary" onClick={practice.next}>
               {texts.next}
             </Button>
-            {'run' in exercise && <Button onClick={() => showInRun(app, exercise, texts.runTitle)}>{texts.showInRun}</Button>}
           </ExerciseCard>
         )}
       </div>

@@ -1,10 +1,11 @@
 /** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
+
 import { useRef } from 'react';
 import { useStore } from 'zustand/react';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
+import { DialogActions } from '../../components/DialogActions.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
@@ -16,7 +17,7 @@ export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
   return (
     <Dialog title={messages.title(count)} initialFocus={cancel} size="text" onClose={() => answer(false)}>
       <p>{messages.warning(range)}</p>
-      <p className={styles.answers}>
+      <DialogActions>
         {/* The focus makes Enter cancel, the safe default. */}
         <Button ref={cancel} onClick={() => answer(false)}>
           {messages.no}
@@ -24,7 +25,7 @@ export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
         <Button kind="primary" onClick={() => answer(true)}>
           {messages.yes(count)}
         </Button>
-      </p>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -1,7 +1,9 @@
 /** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
+
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import controls from '../../components/controls.module.css';
 import { answerLetter } from '../../components/question/answerLetters.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -111,16 +113,16 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
           <Button onClick={() => change(withAnswer(draft))}>{messages.add}</Button>
         )}
       </p>
-      <footer className={styles.foot}>
-        <Button kind="primary" onClick={save}>
-          {messages.save}
-        </Button>
-        <Button onClick={close}>{messages.cancel}</Button>
-        {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
-        {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}
+      <footer className={controls.actions}>
         <span className={styles.note} role="status">
           {error === undefined ? messages.editorTitle(formatClock(at)) : errorText}
         </span>
+        {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}
+        {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
+        <Button onClick={close}>{messages.cancel}</Button>
+        <Button kind="primary" onClick={save}>
+          {messages.save}
+        </Button>
       </footer>
     </section>
   );

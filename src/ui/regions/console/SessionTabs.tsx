@@ -1,6 +1,7 @@
 /** The session tabs of one pane, each with its client, its member and an indicator of unread output. */
+
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import { Icon } from '../../components/Icon.tsx';
+import { CloseButton } from '../../components/Button.tsx';
 import { useClientName, useMessages } from '../../core/appContext.tsx';
 import { isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
@@ -107,17 +108,14 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               />
             )}
             {isActive && isOpen && canClose && !isPresenting && (
-              <button
-                type="button"
-                className={styles.icon}
-                aria-label={messages.close(client + member)}
+              <CloseButton
+                className={styles.close}
+                label={messages.close(client + member)}
                 onClick={() => {
                   store.getState().close(tab.client);
                   if (!isTouch) onPick();
                 }}
-              >
-                <Icon name="close" />
-              </button>
+              />
             )}
           </div>
         );

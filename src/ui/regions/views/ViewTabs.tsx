@@ -1,13 +1,14 @@
 /**
- * The row of tabs above the desktop's view: the frequent views, a menu of the others, the view's own tools, and Maximize. The tabs
- * are toggle buttons, because a tablist would take the arrow keys from playback.
+ * The row of tabs above the desktop's view: the frequent views, a menu of the others, the view's own tools, Maximize, and a
+ * panel's Close. The tabs are toggle buttons, because a tablist would take the arrow keys from playback.
  */
 import { memo, type Ref } from 'react';
-import { Button } from '../../components/Button.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useArrangement, useBranchCount } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isPanel, PANEL_KEYS, PANELS, type PanelId, TIME_VIEWS, VIEW_KEYS, VIEWS, type ViewId } from '../../core/views/viewIds.ts';
@@ -67,6 +68,7 @@ export const ViewTabs = memo(function ViewTabs({ toolsRef }: { readonly toolsRef
         <div ref={toolsRef} className={styles.slot} />
       </div>
       <MaximizeButton region={region} />
+      {isPanel(selected) && <ClosePanelButton panel={selected} />}
     </div>
   );
 });
@@ -128,4 +130,11 @@ function InvariantsButton() {
       <InvariantIndicator />
     </Button>
   );
+}
+
+function ClosePanelButton({ panel }: { readonly panel: PanelId }) {
+  const messages = useMessages().panels;
+  const { dispatch } = useApp().arrangement;
+  if (useIsOperatorView()) return undefined;
+  return <CloseButton label={messages.close(messages.names[panel])} onClick={() => dispatch({ type: 'closePanel', panel })} />;
 }

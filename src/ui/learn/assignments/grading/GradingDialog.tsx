@@ -10,6 +10,7 @@ import { ChunkError } from '../../../components/ChunkError.tsx';
 import { chooseFiles, chooseFolder } from '../../../components/chooseFile.ts';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
+import { DialogActions } from '../../../components/DialogActions.tsx';
 import content from '../../../components/dialogContent.module.css';
 import { FrameDownloadNote } from '../../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
@@ -49,17 +50,19 @@ export function GradingDialog() {
         {assignmentSource !== undefined && <p className={styles.note}>{texts.assignmentSource(printable(assignmentSource))}</p>}
         <div className={styles.row}>
           <Status session={session} state={state} />
-          {received.length > 0 && (
+        </div>
+        {received.length > 0 && (
+          <DialogActions>
             <Button kind="quiet" onClick={session.clear}>
               {texts.clear}
             </Button>
-          )}
-          {graded.length > 0 && progress === undefined && failure === undefined && (
-            <Button kind="primary" onClick={downloadCsv}>
-              {texts.download}
-            </Button>
-          )}
-        </div>
+            {graded.length > 0 && progress === undefined && failure === undefined && (
+              <Button kind="primary" onClick={downloadCsv}>
+                {texts.download}
+              </Button>
+            )}
+          </DialogActions>
+        )}
         <FrameDownloadNote />
         {chosen !== undefined && graded.length > 0 && <ResultsTable assignment={chosen.assignment} graded={graded} />}
         <NamedInputs id="not-graded" title={texts.notGraded} inputs={rejected} />
@@ -145,7 +148,7 @@ function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps
   return (
     <label className={styles.row}>
       {texts.assignment}
-      <select className={controls.field} value={chosen.digest} onChange={(event) => choose(event.target.value)}>
+      <select value={chosen.digest} onChange={(event) => choose(event.target.value)}>
         {candidates.map(({ assignment, digest, submissions }) => (
           <option key={digest} value={digest}>
             {texts.assignmentOption(printable(assignment.title) || texts.untitled, digest.slice(0, 6), submissions)}

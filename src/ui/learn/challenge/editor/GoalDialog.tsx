@@ -1,12 +1,14 @@
 /**
  * The goal editor: makes a challenge that starts at the playhead, or changes the current run's, and opens it to be tried or shared.
  */
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { CLUSTER_FUNCTIONS } from '../../../../lessons/index.ts';
 import { ACTION_KINDS, type Run } from '../../../../workers/index.ts';
-import { Button } from '../../../components/Button.tsx';
+import { Button, SubmitButton } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
+import { DialogActions } from '../../../components/DialogActions.tsx';
 import content from '../../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -25,6 +27,7 @@ const drafts = new WeakMap<Run, GoalDraft>();
 export function GoalDialog() {
   const app = useApp();
   const messages = useMessages();
+  const formId = useId();
   const texts = messages.goalEditor;
   const language = useLanguage();
   const run = useRun();
@@ -71,10 +74,10 @@ export function GoalDialog() {
   return (
     <Dialog title={texts.title} size="page" onClose={close}>
       <p className={content.intro}>{texts.lead(formatClock(start.run.end))}</p>
-      <form ref={form} className={styles.form} onSubmit={submit}>
+      <form id={formId} ref={form} className={styles.form} onSubmit={submit}>
         {earlier !== undefined && earlier.run.end !== playhead.run.end && (
-          <label className={styles.wide}>
-            <input type="checkbox" checked={isMoved} onChange={({ target }) => setMoved(target.checked)} />{' '}
+          <label className={`${controls.choice} ${styles.wide}`}>
+            <input type="checkbox" checked={isMoved} onChange={({ target }) => setMoved(target.checked)} />
             {texts.moveStart(formatClock(playhead.run.end))}
           </label>
         )}
@@ -122,7 +125,7 @@ export function GoalDialog() {
         <fieldset className={styles.kinds}>
           <legend>{texts.allowed}</legend>
           {ACTION_KINDS.map((kind) => (
-            <label key={kind}>
+            <label key={kind} className={controls.choice}>
               <input
                 type="checkbox"
                 checked={draft.allowed.includes(kind)}
@@ -134,19 +137,17 @@ export function GoalDialog() {
             </label>
           ))}
         </fieldset>
-        <footer className={styles.foot}>
-          <GoalField
-            label={texts.limit}
-            kind="number"
-            value={draft.seconds}
-            problem={problems.seconds}
-            onChange={(seconds) => change({ seconds })}
-          />
+        <GoalField
+          label={texts.limit}
+          kind="number"
+          value={draft.seconds}
+          problem={problems.seconds}
+          onChange={(seconds) => change({ seconds })}
+        />
+        <DialogActions>
           <Button onClick={() => void share()}>{texts.share}</Button>
-          <button type="submit" className={controls.button} data-kind="primary">
-            {texts.tryIt}
-          </button>
-        </footer>
+          <SubmitButton form={formId}>{texts.tryIt}</SubmitButton>
+        </DialogActions>
       </form>
     </Dialog>
   );

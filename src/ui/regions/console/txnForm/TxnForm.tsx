@@ -10,8 +10,7 @@ import {
   readSketch,
   type TxnDraft,
 } from '../../../../console/index.ts';
-import { Button, CloseButton } from '../../../components/Button.tsx';
-import controls from '../../../components/controls.module.css';
+import { Button, CloseButton, SubmitButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame, usePageState, useRun } from '../../../core/hooks.ts';
@@ -150,9 +149,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
           {texts.clear}
         </Button>
         <Button onClick={onClose}>{texts.close}</Button>
-        <button type="submit" className={controls.button} data-kind="primary">
-          {texts.run}
-        </button>
+        <SubmitButton>{texts.run}</SubmitButton>
       </div>
       <div className={styles.preview}>{command.ok && <pre translate="no">{command.value}</pre>}</div>
     </form>

@@ -29,6 +29,7 @@ export function Panel({ panel, heading, tools, note, children }: PanelProps) {
   const phone = useArrangement((shown) => shown.isPhone);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
   const isClosable = !useIsOperatorView() && !phone;
+  // The row of tabs has its own buttons to maximize and close the panel.
   const isTab = useContext(ToolsSlot) !== undefined;
   const hasPanels = useDrawn().panels;
   const titleId = useId();
@@ -67,7 +68,9 @@ export function Panel({ panel, heading, tools, note, children }: PanelProps) {
         {tools}
         {heading === undefined || isTab ? <span className={styles.note}>{note}</span> : heading}
         {isClosable && !isTab && (hasPanels || isMaximized) && <MaximizeButton region="panel" />}
-        {isClosable && <CloseButton className={styles.close} label={messages.close(messages.names[panel])} onClick={close} />}
+        {isClosable && !isTab && (
+          <CloseButton className={styles.close} label={messages.close(messages.names[panel])} onClick={close} />
+        )}
       </ViewHeader>
       {heading !== undefined && isTab && <div className={styles.heading}>{heading}</div>}
       {children}

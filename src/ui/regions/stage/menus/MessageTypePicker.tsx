@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from 'react';
 import { type LinkMessageType, RAFT_MESSAGE_TYPES } from '../../../../view/index.ts';
 import type { Fault, Links } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
-import controls from '../../../components/controls.module.css';
 import { useMessages } from '../../../core/appContext.tsx';
 import { bothWays } from '../../../core/run/linkLists.ts';
 import styles from './MemberPicker.module.css';
@@ -38,7 +37,6 @@ export function MessageTypePicker({ ends: [a, b], name, onChoose }: MessageTypeP
         {texts.type}
         <select
           ref={first}
-          className={controls.button}
           value={message}
           onChange={({ target }) => setMessage(RAFT_MESSAGE_TYPES[target.selectedIndex] ?? message)}
         >
@@ -51,7 +49,7 @@ export function MessageTypePicker({ ends: [a, b], name, onChoose }: MessageTypeP
       </label>
       <label className={styles.field}>
         {texts.direction}
-        <select className={controls.button} value={direction} onChange={({ target }) => setDirection(target.selectedIndex)}>
+        <select value={direction} onChange={({ target }) => setDirection(target.selectedIndex)}>
           {directions.map(([text], i) => (
             <option key={text} value={i}>
               {text}
