@@ -91,3 +91,17 @@ test.each([true, false])('a fault is only announced beside an Undo button (%s), 
   act(() => app.actions.refuse('Not now'));
   expect(page.querySelector('[data-tone="refused"]')?.textContent).toBe('Not now');
 });
+
+test('the row of tabs ends with Maximize, and then Close for a panel', () => {
+  const app = visit({});
+  const page = render(app, <ViewTabs toolsRef={null} />);
+  const last = (count: number) => [...page.querySelectorAll('button')].slice(-count);
+  act(() => app.arrangement.dispatch({ type: 'showPanel', panel: 'memberLog' }));
+  const { workbench, panels } = ENGLISH;
+  expect(last(2).map((button) => button.getAttribute('aria-label'))).toEqual([
+    workbench.maximize.panel,
+    panels.close(panels.names.memberLog),
+  ]);
+  act(() => last(1)[0]?.click());
+  expect(last(1)[0]?.dataset.action).toBe('maximize');
+});

@@ -33,6 +33,7 @@ export function RunFromHere({ analysis, children }: RunFromHereProps) {
     return texts.cannotRun(verdict.possible === false ? describeBrokenRule(messages, verdict.rule) : '');
   }
   const warning = warningOf();
+  const note = scenario?.ok !== false && texts.differences;
 
   function start(): void {
     if (!scenario?.ok) return;
@@ -43,12 +44,12 @@ export function RunFromHere({ analysis, children }: RunFromHereProps) {
 
   return (
     <>
-      <p id="log-editor-run-note" className={`${styles.hint} ${styles.runNote}`}>
-        {scenario?.ok !== false && texts.differences}
+      <p id="log-editor-run-note" className={`${styles.hint} ${styles.noteInBody}`}>
+        {note}
       </p>
       <DialogActions>
-        <p id="log-editor-run-warning" className={styles.hint}>
-          <strong>{warning}</strong>
+        <p className={styles.hint}>
+          <strong id="log-editor-run-warning">{warning}</strong> <span className={styles.noteInActions}>{note}</span>
         </p>
         {children}
         <Button

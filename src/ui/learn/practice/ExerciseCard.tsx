@@ -63,8 +63,16 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
     event.preventDefault();
     columns.current?.querySelector<HTMLElement>('[data-answer]:enabled')?.focus();
   }
+  /** Tab goes from the verdict to the dialog's primary button. Shift+Tab then reaches the explanation in between. */
+  function skipExplanation(event: KeyboardEvent): void {
+    if (event.key !== 'Tab' || event.shiftKey || event.target !== verdict.current) return;
+    const next = event.currentTarget.closest('dialog')?.querySelector<HTMLElement>('footer [data-kind="primary"]');
+    if (next == null) return;
+    event.preventDefault();
+    next.focus();
+  }
   return (
-    <section className={styles.card} aria-labelledby={id} data-exercise={exercise.kind}>
+    <section className={styles.card} aria-labelledby={id} data-exercise={exercise.kind} onKeyDown={skipExplanation}>
       <h3 ref={heading} id={id} className={styles.question} tabIndex={-1} onKeyDown={skipTerms}>
         <GlossaryText>{question}</GlossaryText>
       </h3>
