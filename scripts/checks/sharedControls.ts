@@ -23,7 +23,6 @@ const EXCEPTIONS = {
   },
   ownClose: {
     'learn/assignments/StoredAssignmentList.tsx': 'the button turns into its own confirmation',
-    'regions/headline/RecoveryNotice.tsx': 'the button floats in the text of the notice',
   },
 } satisfies Record<string, Record<string, string>>;
 

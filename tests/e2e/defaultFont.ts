@@ -4,7 +4,7 @@ import type { CDPSession, Page } from '@playwright/test';
 /** A page keeps one session, because the setting may end with it. */
 const sessions = new WeakMap<Page, CDPSession>();
 
-/** The page notices it at the next load or resize. */
+/** It applies from the next load. */
 export async function setDefaultFontSize(page: Page, px: number): Promise<void> {
   const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
   sessions.set(page, session);

@@ -73,6 +73,7 @@ test('the page grows with the window and the default font, and the pointer still
   await test.step('a larger default font counts as a smaller window', async () => {
     await setDefaultFontSize(page, 24);
     await page.setViewportSize(DESKTOP);
+    await openPage(page, { seed: 7 });
     await expectSmallestText(page, 18);
     await page.setViewportSize({ width: 1000, height: 900 });
     await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible();

@@ -5,8 +5,7 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
-import { Button } from '../../components/Button.tsx';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
@@ -28,15 +27,7 @@ export function RecoveryNotice() {
   const { problem, step } = recovery;
   return (
     <section className={styles.notice} aria-label={texts.title} data-recovery={problem}>
-      <button
-        type="button"
-        className={styles.dismiss}
-        aria-label={texts.dismiss}
-        title={texts.dismiss}
-        onClick={() => dismiss(key)}
-      >
-        <Icon name="close" />
-      </button>
+      <CloseButton className={styles.dismiss} label={texts.dismiss} title={texts.dismiss} onClick={() => dismiss(key)} />
       <p role="status">{texts.what[problem]?.(recovery)}</p>
       {problem !== 'wiped' && problem !== 'former' && <ExitLine key={key} recovery={recovery} />}
       {step === 'quorum' ? <p>{texts.noQuorum}</p> : step !== undefined && <Steps recovery={recovery} />}
