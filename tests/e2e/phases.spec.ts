@@ -26,12 +26,28 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
 
   await phase(page, 'Replicate').click();
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(1);
+  await test.step('done, current and coming steps differ in shape', async () => {
+    const shapes = await row.locator('[data-phase]').evaluateAll((steps) =>
+      steps.slice(0, 3).map((step) => {
+        const [label, dot] = [...step.querySelectorAll('span')].map((part) => getComputedStyle(part).backgroundColor);
+        const isFilled = (color: string | undefined) => color !== 'rgba(0, 0, 0, 0)';
+        return { hasPill: isFilled(label), hasFullDot: isFilled(dot), line: getComputedStyle(step, '::after').borderTopStyle };
+      }),
+    );
+    expect(shapes).toEqual([
+      { hasPill: false, hasFullDot: true, line: 'solid' },
+      { hasPill: true, hasFullDot: true, line: 'dotted' },
+      { hasPill: false, hasFullDot: false, line: 'dotted' },
+    ]);
+  });
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(phase(page, 'Committed')).toHaveAttribute('aria-current', 'step');
   await expect(headline).toHaveAttribute('data-why', 'onMajority');
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(3);
   expect([await boxOf(phase(page, 'Committed')), await boxOf(stage)]).toEqual([place, stageBox]);
+  // Whether Back to live fits into the row depends on the font.
+  await page.setViewportSize({ width: 1500, height: 720 });
   await phase(page, 'Back to live').click();
   await expect(row).toHaveAttribute('data-phases', 'done');
 
@@ -79,13 +95,14 @@ test('after a timeout, the stuck phase leads back to the acknowledgements that t
   await phase(page, 'Replicate').click();
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(2);
 
-  await test.step('the mark of a stuck first phase keeps clear of the subject', async () => {
+  await test.step('a stuck first phase is a step like the others, with its mark in the place of its dot', async () => {
     await inPage(page, (run) => run.backToLive());
     await typeLine(page, 'put color red --endpoints=n3:2379');
     await advanceBy(page, 3 * SECOND);
-    const mark = await boxOf(page.locator('[data-phases="stuck"] > [data-phase="asked"] > [role="img"]'));
-    const subject = await boxOf(page.locator('[data-phases] > b'));
-    expect(mark.x - subject.x - subject.width).toBeGreaterThan(mark.width / 3);
+    const mark = await boxOf(page.locator('[data-phases="stuck"] > [data-phase="asked"] [role="img"]'));
+    const step = await boxOf(phase(page, 'Forward'));
+    expect(mark.x).toBeGreaterThan(step.x);
+    expect(step.width).toBeLessThan((await boxOf(phase(page, 'Replicate'))).width);
   });
 
   await test.step('the text of a change keeps clear of the button in the corner of the list', async () => {
@@ -100,6 +117,7 @@ async function expectPhasesToFit(page: Page) {
   const last = await boxOf(phase(page, 'Apply and reply'));
   const headline = await boxOf(page.locator('[data-region="statement"]'));
   expect(last.x + last.width).toBeLessThanOrEqual(headline.x + headline.width + 1);
+  expect(await page.evaluate(findTextDefects)).not.toContainEqual(expect.stringContaining('Committed'));
 }
 
 test('the phases of a forwarded put fit in the narrowest column of a lesson', async ({ page }) => {

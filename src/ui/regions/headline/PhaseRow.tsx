@@ -1,5 +1,5 @@
 /** The row that shows where a request or an election stands. Each phase that has happened is a button that pauses there. */
-import type { PhaseRowData } from '../../../view/index.ts';
+import type { PhaseRowData, RowPhase } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import { useGoToPhase } from '../../core/usePhaseVisit.ts';
@@ -13,6 +13,9 @@ interface PhaseRowProps {
 }
 
 const MARKS = { stuck: '!', abandoned: '?', failed: '✕' } as const;
+
+/** These wait for a majority, and show its count. */
+const COUNTED_PHASES: readonly RowPhase['phase'][] = ['replicating', 'preVote', 'vote'];
 
 export function PhaseRow({ row, className }: PhaseRowProps) {
   const { phases: texts, chrome, quorum } = useMessages();
@@ -33,25 +36,35 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
         <button
           key={each.phase}
           type="button"
-          className={styles.phase}
+          className={styles.step}
           data-phase={each.phase}
           data-passed={(i < current && each.from !== undefined) || undefined}
+          data-last={i === phases.length - 1 || undefined}
+          data-awaits-counts={(each.counts === undefined && COUNTED_PHASES.includes(each.phase)) || undefined}
           aria-current={i === current ? 'step' : undefined}
           aria-disabled={each.from === undefined}
           tabIndex={each.from === undefined ? -1 : 0}
           onClick={() => each.from !== undefined && goToPhase(row.id, each)}
         >
-          {i === current && mark && (
-            <span className={styles.mark} role="img" aria-label={texts.marks[mark]}>
-              {MARKS[mark]}
+          <span className={styles.label}>
+            {i === current && mark ? (
+              <span className={styles.mark} role="img" aria-label={texts.marks[mark]}>
+                {MARKS[mark]}
+              </span>
+            ) : (
+              <span className={styles.dot} />
+            )}
+            <span className={styles.word}>
+              {isSimple && each.phase === 'preVote' ? texts.simplePreVote : texts.names[each.phase]}
             </span>
-          )}
-          {isSimple && each.phase === 'preVote' ? texts.simplePreVote : texts.names[each.phase]}
-          <span className={styles.counts}>
-            {each.counts?.map(({ have, needed }, half) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the halves of a configuration have a fixed order
-              <QuorumDots key={half} have={have} needed={needed} term={0} label={quorum.dots(have, needed)} />
-            ))}
+            {each.counts && COUNTED_PHASES.includes(each.phase) && (
+              <span className={styles.counts}>
+                {each.counts.map(({ have, needed }, half) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the halves of a configuration have a fixed order
+                  <QuorumDots key={half} have={have} needed={needed} term={0} label={quorum.dots(have, needed)} />
+                ))}
+              </span>
+            )}
           </span>
         </button>
       ))}
