@@ -171,7 +171,8 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       }
       for (const [size, text] of window.drawnFonts ?? [])
         if (size < minFontSize - 0.05) small.push(`${text} on a canvas: ${size} px`);
-      const { scrollWidth, scrollHeight } = document.documentElement;
+      const scrollWidth = Math.max(document.documentElement.scrollWidth, root.scrollWidth);
+      const scrollHeight = Math.max(document.documentElement.scrollHeight, root.scrollHeight);
       const scrolls: string[] = [];
       if (scrollWidth > innerWidth) scrolls.push(`${scrollWidth} px wide`);
       if (scrollHeight > innerHeight) scrolls.push(`${scrollHeight} px high`);

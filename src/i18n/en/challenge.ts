@@ -34,6 +34,8 @@ export const challenge = {
     clients: 'client faults',
     workload: 'background workload',
   },
+  fold: 'Fold',
+  unfold: 'Unfold',
   showHint: 'Hint',
   nextHint: 'Next hint',
   hideHint: 'Hide hint',

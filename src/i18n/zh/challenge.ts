@@ -34,6 +34,8 @@ export const challenge: typeof english = {
     clients: '客户端故障',
     workload: '后台负载',
   },
+  fold: '收起',
+  unfold: '展开',
   showHint: '提示',
   nextHint: '下一条提示',
   hideHint: '收起提示',

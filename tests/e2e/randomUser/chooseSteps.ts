@@ -32,6 +32,12 @@ export const URLS_BY_KIND: readonly (readonly string[])[] = [
 const WIDTHS = { min: 320, max: 2560, thresholds: [560, 720, 900, 1000] };
 const HEIGHTS = { min: 480, max: 1440, thresholds: [460, 560] };
 const MIN_LANDSCAPE_WIDTH = 560;
+/** 1280×1024 and 1920×1080 at 400 % zoom, and the latter at 300 %. */
+const TINY_WINDOWS = [
+  [320, 256],
+  [480, 236],
+  [640, 300],
+] as const;
 const KEYS =
   'Space ArrowRight Shift+ArrowRight ArrowDown PageUp Tab Enter Backspace Control+k Control+c / ? 1 2 3 4 5 6 a b f i l m t'.split(
     ' ',
@@ -74,9 +80,10 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
 }
 
 function resize(prng: Prng): Step {
+  if (chance(prng, 1, 6)) return ['resize', ...pick(prng, TINY_WINDOWS)];
   const width = drawLength(prng, WIDTHS);
   const height = drawLength(prng, HEIGHTS);
-  // Only a window in landscape is lower than the least height.
+  // Of the others, only a window in landscape is lower than the least height.
   return ['resize', width, width < MIN_LANDSCAPE_WIDTH ? Math.max(height, HEIGHTS.min) : height];
 }
 
@@ -86,7 +93,7 @@ function drawLength(prng: Prng, { min, max, thresholds }: typeof WIDTHS): number
   return min + Math.min(...Array.from({ length: 3 }, () => below(prng, max - min + 1)));
 }
 
-function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, marker: string): Step {
+function draw(prng: Prng, { controls, canScroll, canGoBack, canGoForward }: Observation, marker: string): Step {
   // Drawing the group first keeps the log's many cells from getting most of the clicks.
   const groups = [...new Set(controls.map(({ group }) => group))];
   const isInPopup = groups.includes('popup') && chance(prng, 4, 5);
@@ -109,6 +116,7 @@ function draw(prng: Prng, { controls, canGoBack, canGoForward }: Observation, ma
     [hasPrompt ? 0 : 5, () => ['press', '/']],
     [10, () => ['press', pick(prng, KEYS)]],
     [12, () => ['press', pick(prng, ['Escape', 'ArrowLeft', 'Control+z', 'PageDown'])]],
+    [canScroll && controls.length > 0 ? 15 : 0, () => ['scroll', pick(prng, controls).name, pick(prng, [-400, -200, 200, 400])]],
     [8, () => ['wait']],
     [4, () => resize(prng)],
     [canGoBack ? 3 : 0, () => ['back']],

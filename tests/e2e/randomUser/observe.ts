@@ -19,6 +19,8 @@ export interface Observation {
   readonly focus: string;
   readonly isAnswerFocused: boolean;
   readonly overflowPx: number;
+  /** The window is so low that the page scrolls. */
+  readonly canScroll: boolean;
   readonly failure: string;
   /** Playhead and trace hash. */
   readonly position: string;
@@ -113,6 +115,7 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
   const client = Number(document.querySelector<HTMLElement>(`${PANE} [data-client][aria-selected="true"]`)?.dataset.client);
   const lines = [...document.querySelectorAll(`${PANE} [role="log"] [data-kind]`)];
   const { activeElement, body, documentElement } = document;
+  const root = document.getElementById('root') ?? body;
   const { canGoBack, canGoForward } = Reflect.get(window, 'navigation');
   const { startedRuns, openRuns } = work;
   work.startedRuns = 0;
@@ -120,7 +123,8 @@ export async function observe({ frameCount, speed, marker, maxRuns }: ObserveOpt
     controls: visibleControls(),
     focus: activeElement === null || activeElement === body ? '' : nameOf(activeElement),
     isAnswerFocused: activeElement?.matches('[data-answer]') === true,
-    overflowPx: documentElement.scrollWidth - documentElement.clientWidth,
+    overflowPx: Math.max(...[documentElement, root].map((box) => box.scrollWidth - box.clientWidth)),
+    canScroll: root.scrollHeight > root.clientHeight,
     failure: run?.state().failure ?? '',
     position: `${run?.playhead()} ${run?.traceHash()}`,
     startedRuns,

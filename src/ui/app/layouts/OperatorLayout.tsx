@@ -34,6 +34,7 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
       className={isPhone ? areas.phone : styles.operator}
       data-grid={isTyping ? 'typing' : 'task'}
       data-starting={isStarting}
+      data-has-task
       data-region="operator"
     >
       <Area className={areas.top}>{!isEmbedded && !isTyping && !isProjected && <TopBar isCompact={isPhone} />}</Area>

@@ -1,5 +1,5 @@
 /** Chooses the layout, and puts the lesson editor beside it. */
-import { type ReactNode, useLayoutEffect } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
@@ -16,6 +16,7 @@ import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
 import { DesktopLayout } from './desktop/DesktopLayout.tsx';
 import { DrawnParts } from './parts/DrawnParts.tsx';
 import { PhoneLayout } from './phone/PhoneLayout.tsx';
+import { useFocusInView } from './useFocusInView.ts';
 import { useKeyboardInset } from './useKeyboardInset.ts';
 import styles from './Workspace.module.css';
 
@@ -32,13 +33,24 @@ export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | un
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const clusterKey = useClusterKey();
   const isOperatorView = useIsOperatorView();
+  const layout = useRef<HTMLDivElement>(null);
+  const grid = useArrangement(({ phoneTab, isConsoleOpen }) => `${phoneTab} ${isConsoleOpen}`);
+  useFocusInView(layout, `${clusterKey} ${grid}`);
+  // An embed keeps the size that its host gives it, and a page above the keyboard must end there.
+  const hasFixedHeight = embed !== undefined || hasKeyboard;
   return (
     <div className={styles.workspace}>
       {/* A phone has no room for the editor, which stays mounted for when the window grows again. */}
       <div className={styles.editor} hidden={isPhone}>
         {editor}
       </div>
-      <div className={styles.layout} data-one-hue={!hasTerms || undefined} data-keyboard={hasKeyboard || undefined}>
+      <div
+        ref={layout}
+        className={styles.layout}
+        data-fixed-height={hasFixedHeight || undefined}
+        data-one-hue={!hasTerms || undefined}
+        data-keyboard={hasKeyboard || undefined}
+      >
         <ErrorBoundary key={clusterKey}>
           <DrawnParts>
             <TextFormContext value={isPhone ? 'compact' : 'wide'}>

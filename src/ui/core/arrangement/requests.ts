@@ -27,7 +27,7 @@ export interface ViewRequest {
   readonly simpleParts?: readonly PicturePart[] | undefined;
   /** The list of changes does not take the place of the quorum card. */
   readonly keepsCard?: boolean;
-  /** On a phone, the log can be chosen in place of the cluster. */
+  /** On a phone whose tabs are hidden, the log can be chosen in place of the cluster. */
   readonly offersLog?: boolean | undefined;
 }
 

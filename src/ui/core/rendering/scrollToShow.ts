@@ -5,7 +5,11 @@ export function scrollToShow(element: Element | null | undefined): void {
   if (element == null) return;
   let box = element.parentElement;
   while (box !== null && !isScrollable(box)) box = box.parentElement;
-  if (box === null) return;
+  if (box !== null) scrollBoxToShow(box, element);
+}
+
+/** The same for a given box around the element. */
+export function scrollBoxToShow(box: Element, element: Element): void {
   const { top, bottom } = element.getBoundingClientRect();
   const boxTop = box.getBoundingClientRect().top + box.clientTop;
   const hiddenBelow = Math.max(0, bottom - boxTop - box.clientHeight);

@@ -22,14 +22,33 @@ import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
 
-/** @param isBrief only the task with the hint and a warning of the time limit, or with the verdict and its buttons */
-export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }) {
+/** How a layout folds the card. Folded, it is brief, and a verdict takes the place of the task. */
+export interface TaskFold {
+  /** The layout lacks the room for the whole card, which gets a button to fold and unfold it. */
+  readonly isFoldable: boolean;
+  readonly isFolded: boolean;
+  readonly setKeptOpen: (isKeptOpen: boolean) => void;
+}
+
+interface ChallengeBarProps {
+  /** Only the task with the hint and a warning of the time limit, or with the verdict and its buttons. */
+  readonly isBrief?: boolean;
+  readonly fold?: TaskFold | undefined;
+}
+
+export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: ChallengeBarProps) {
   const app = useApp();
   const texts = useMessages().challenge;
   const language = useLanguage();
   const session = challengeSessionOf(app);
   const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
   const { challenge, owner, verdict, miss, isMissEarlier, hint } = state;
+  const { isFoldable = false, isFolded = false, setKeptOpen } = fold ?? {};
+  const outcome = verdict?.outcome;
+  useEffect(() => {
+    if (outcome !== undefined) setKeptOpen?.(false);
+  }, [outcome, setKeptOpen]);
+  const isBrief = isAlwaysBrief || isFolded;
   const container = useRef<HTMLElement>(null);
   // Replacing the run remounts the page, which drops the keyboard focus.
   useEffect(() => {
@@ -52,11 +71,23 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
   const hasClock = isRunningOut || timeMatters(challenge);
   const rules = verdict === undefined && <Rules challenge={challenge} left={hasClock ? left : undefined} />;
   const hasPassed = verdict !== undefined && isPassed(verdict);
-  const shownHint = hasPassed || (isBrief && verdict !== undefined) ? undefined : hints[hint];
+  const shownHint = hasPassed || (isAlwaysBrief && verdict !== undefined) ? undefined : hints[hint];
   // A hint takes the story's room.
   const hasStory = !isBrief && !hasPassed && shownHint === undefined;
   const header = (
     <>
+      {isFoldable && (
+        <button
+          type="button"
+          className={styles.fold}
+          data-action="foldTask"
+          aria-expanded={!isFolded}
+          onClick={() => setKeptOpen?.(isFolded)}
+        >
+          <Icon name="down" />
+          {isFolded ? texts.unfold : texts.fold}
+        </button>
+      )}
       {challenge.story && hasStory && (
         <p>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
@@ -64,6 +95,7 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
       )}
       <p
         className={styles.task}
+        hidden={isFolded && verdict !== undefined}
         data-task={challenge.story === undefined && isShortText(stripMarkup(challenge.text.en)) ? 'short' : 'long'}
       >
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
@@ -121,8 +153,11 @@ export function ChallengeBar({ isBrief = false }: { readonly isBrief?: boolean }
       variant="challenge"
       aria-label={texts.region}
       tabIndex={-1}
-      data-challenge={verdict?.outcome ?? 'open'}
+      data-challenge={outcome ?? 'open'}
       data-form={form}
+      data-folded={isFolded || undefined}
+      // The card does not fold because of what the user opens in it, such as a hint.
+      onClick={isFoldable ? undefined : () => setKeptOpen?.(true)}
       header={header}
       buttons={!isBrief || verdict !== undefined ? buttons : isRunningOut && rules}
       footer={footer}

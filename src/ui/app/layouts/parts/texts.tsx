@@ -15,6 +15,7 @@ import {
 } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
+import type { TaskFold } from '../../../learn/challenge/ChallengeBar.tsx';
 import { useLessonViews } from '../../../learn/lessons/useLessonViews.ts';
 import { FailureAlerts } from '../../../regions/headline/FailureAlerts.tsx';
 import { Headline, type HeadlineProps, LazyAnnotations } from '../../../regions/headline/Headline.tsx';
@@ -67,8 +68,13 @@ export function LessonNavigation() {
   return <ErrorBoundary>{!useIsStarting() && views && <views.LessonNavigation />}</ErrorBoundary>;
 }
 
-/** @param isBrief only what the user needs while typing */
-export function TaskText({ isBrief = false }: { readonly isBrief?: boolean }) {
+interface TaskTextProps {
+  /** Only what the user needs while typing. */
+  readonly isBrief?: boolean;
+  readonly fold?: TaskFold | undefined;
+}
+
+export function TaskText({ isBrief = false, fold }: TaskTextProps) {
   const views = useStepViews();
   const hasChallenge = useHasChallenge();
   const edited = usePageState((page) => page.editedAnnotation);
@@ -83,7 +89,7 @@ export function TaskText({ isBrief = false }: { readonly isBrief?: boolean }) {
   return (
     <>
       <ErrorBoundary>{isReady && views && edited === undefined && <views.StepContent isBrief={isBrief} />}</ErrorBoundary>
-      <ErrorBoundary>{isReady && hasChallenge && <ChallengeBar isBrief={isBrief} />}</ErrorBoundary>
+      <ErrorBoundary>{isReady && hasChallenge && <ChallengeBar isBrief={isBrief} fold={fold} />}</ErrorBoundary>
       <ErrorBoundary>
         {isReady && (edited !== undefined || hasQuestion) && <LazyAnnotations marks={notes} edited={edited} />}
         <FailureAlerts />

@@ -1,11 +1,11 @@
 /**
  * The phone, in portrait and in landscape: one tab at a time. All grids have the same elements, which keep their focus and state.
  */
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useActivity, useArrangement, useIsStarting, usePageState } from '../../../core/hooks.ts';
+import { useActivity, useArrangement, useHasChallenge, useIsStarting, usePageState } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import type { PhoneTab } from '../../../core/views/viewIds.ts';
@@ -27,6 +27,7 @@ import { LessonHeader, LessonNavigation, TaskText, useHeadlineParts } from '../p
 import { ControlsButton } from './ControlsButton.tsx';
 import styles from './Phone.module.css';
 import { PhonePicture } from './PhonePicture.tsx';
+import { useTaskFold } from './useTaskFold.ts';
 
 /** `tab`: any but the first. `step`: a lesson's stop. `task`: a text with a cluster to act on. `typing`: the console is open. */
 type PhoneGrid = 'tab' | 'stage' | 'step' | 'task' | 'typing';
@@ -36,6 +37,7 @@ export const PhoneLayout = memo(function PhoneLayout() {
   const isStarting = useIsStarting();
   const { grid, hasControls } = usePhoneGrid();
   const isProjected = useArrangement((shown) => shown.isProjected);
+  const hasTask = useArrangement((shown) => shown.hasTask);
   const isLongStep = usePageState((page) => page.lessonView?.isLongStep === true);
   const isEditing = usePageState((page) => page.editedAnnotation !== undefined);
   const hasConsole = grid === 'step' ? hasControls && !isLongStep : grid === 'typing' || !isEditing;
@@ -44,6 +46,7 @@ export const PhoneLayout = memo(function PhoneLayout() {
       className={styles.phone}
       data-grid={grid}
       data-starting={isStarting}
+      data-has-task={hasTask || undefined}
       data-has-tabs={hasControls || undefined}
       data-long-step={isLongStep || undefined}
     >
@@ -54,7 +57,7 @@ export const PhoneLayout = memo(function PhoneLayout() {
             <StageTab grid={grid} hasControls={hasControls} hasConsole={hasConsole} />
           ) : (
             <>
-              <Area key={tab} className={styles.picture}>
+              <Area key={tab} className={styles.picture} data-view={tab}>
                 <OtherTab tab={tab} />
               </Area>
               <Toasts className={styles.status} />
@@ -100,9 +103,12 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
   const { explanations } = useDisclosure();
   const isStep = grid === 'step';
   const isTyping = grid === 'typing';
+  const hasChallenge = useHasChallenge();
+  const [picture, setPicture] = useState<HTMLElement | null>(null);
+  const fold = useTaskFold(hasChallenge && grid === 'task' ? picture : null);
   const hasActions = parts.hasActions && !isTyping && !isStep;
   const isBrief = isTyping || (grid === 'task' && (isInLesson || !explanations));
-  const isOmitted = parts.sentences === 'blank' || (isInCompanion && isStep);
+  const isOmitted = parts.sentences === 'blank' || (isInCompanion && isStep) || fold?.isFolded;
   const sentences = isOmitted ? 'none' : parts.sentences === 'shown' && grid === 'task' && isBrief ? 'statement' : parts.sentences;
   return (
     <>
@@ -113,7 +119,7 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
         </LessonHeader>
       </div>
       <div className={styles.task} data-region="task">
-        <TaskText isBrief={isTyping} />
+        <TaskText isBrief={isTyping} fold={fold} />
         <ErrorBoundary>{isStep && <Headline form="column" sentences={sentences} />}</ErrorBoundary>
       </div>
       <Area className={styles.status}>
@@ -132,8 +138,8 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
         {hasActions && <QuickActions form="tiles" />}
         {isStep && <LessonNavigation />}
       </Area>
-      <div className={styles.picture} data-picture>
-        <PhonePicture hasChoice={hasControls || !isStep} />
+      <div ref={setPicture} className={styles.picture} data-picture>
+        <PhonePicture hasTabs={hasControls} hasChoice={hasControls || !isStep} />
       </div>
       {view !== 'console' && (
         <Area className={styles.console} hidden={!hasConsole}>

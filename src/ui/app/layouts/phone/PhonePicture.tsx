@@ -10,8 +10,14 @@ import styles from './PhonePicture.module.css';
 
 const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
 
-/** @param hasChoice buttons switch between a view and the cluster */
-export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
+interface PhonePictureProps {
+  /** The tab bar is shown. */
+  readonly hasTabs: boolean;
+  /** Buttons switch between a view and the cluster. */
+  readonly hasChoice: boolean;
+}
+
+export function PhonePicture({ hasTabs, hasChoice }: PhonePictureProps) {
   const view = useArrangement((shown) => shown.inlineView);
   const hasLog = useArrangement((shown) => shown.hasInlineLog);
   const isStop = useArrangement((shown) => shown.isStop);
@@ -21,7 +27,9 @@ export function PhonePicture({ hasChoice }: { readonly hasChoice: boolean }) {
       <Stage animatesResize={isStop} hasMiniLogs={!hasLog} hasRevisions={view === 'store'} />
     </StageArea>
   );
-  if (view !== undefined)
+  // A challenge only offers the log, which the tab bar does too.
+  const repeatsTab = hasTabs && view === 'log' && !isAboutLog;
+  if (view !== undefined && !repeatsTab)
     return (
       <ErrorBoundary key={view}>
         <InlineView view={view} cluster={cluster} hasChoice={hasChoice} />
