@@ -38,6 +38,15 @@ const TINY_WINDOWS = [
   [480, 236],
   [640, 300],
 ] as const;
+/** A large laptop, the commonest desktop, a projector and a large monitor. */
+const LARGE_WINDOWS = [
+  [1536, 730],
+  [1920, 945],
+  [1920, 1080],
+  [2560, 1300],
+] as const;
+/** Every third seed has one of the larger default fonts of a browser's settings, px. */
+const DEFAULT_FONTS = [16, 16, 24, 16, 16, 20];
 const KEYS =
   'Space ArrowRight Shift+ArrowRight ArrowDown PageUp Tab Enter Backspace Control+k Control+c / ? 1 2 3 4 5 6 a b f i l m t'.split(
     ' ',
@@ -64,7 +73,8 @@ export const MARKER = /\bkey\d+x\b/;
 
 export function randomSteps(seed: number, stepCount: number): StepSource {
   const prng = createPrng(seed, 'random user');
-  const start: readonly Step[] = [resize(prng), ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])]];
+  const font: Step = ['font', DEFAULT_FONTS[seed % DEFAULT_FONTS.length] ?? 16];
+  const start: readonly Step[] = [font, resize(prng), ['open', pick(prng, URLS_BY_KIND[seed % URLS_BY_KIND.length] ?? [])]];
   let index = -1;
   /** Random steps would rarely reach the end of a lesson, so the user first follows it up to this index. */
   let followsUntil = 0;
@@ -81,6 +91,7 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
 
 function resize(prng: Prng): Step {
   if (chance(prng, 1, 6)) return ['resize', ...pick(prng, TINY_WINDOWS)];
+  if (chance(prng, 1, 4)) return ['resize', ...pick(prng, LARGE_WINDOWS)];
   const width = drawLength(prng, WIDTHS);
   const height = drawLength(prng, HEIGHTS);
   // Of the others, only a window in landscape is lower than the least height.

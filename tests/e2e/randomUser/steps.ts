@@ -1,10 +1,12 @@
 /** The steps of the random user, as JSON that can be printed and replayed, and how each is performed. */
 import type { Page } from '@playwright/test';
+import { setDefaultFontSize } from '../defaultFont.ts';
 import type { Control } from './observe.ts';
 
 export type Step =
   | readonly ['open', url: string]
   | readonly ['resize', width: number, height: number]
+  | readonly ['font', defaultSizePx: number]
   | readonly ['click' | 'enter', control: string]
   | readonly ['drag' | 'scroll', control: string, distancePx: number]
   | readonly ['fill', control: string, text: string]
@@ -31,6 +33,8 @@ export async function perform(page: Page, pageUrl: string, step: Step, controls:
       return page.goto(new URL(step[1], pageUrl).href);
     case 'resize':
       return page.setViewportSize({ width: step[1], height: step[2] });
+    case 'font':
+      return setDefaultFontSize(page, step[1]);
     case 'click':
       return mouse.click(find(step[1]).x, find(step[1]).y);
     case 'enter':
