@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { pageScale } from '../../../src/ui/core/theme/pageScale.ts';
 
-const smallestText = (width, height, defaultFont = 16) => Math.round(12 * pageScale(width, height, defaultFont));
+const smallestText = (width: number, height: number, defaultFont = 16) => Math.round(12 * pageScale(width, height, defaultFont));
 
 it.each([
   [320, 256, 12],
@@ -25,7 +25,7 @@ it.each([
   [3840, 2000],
 ])('each step of the zoom enlarges the text in a window of %i×%i', (width, height) => {
   const sizes = [0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((zoom) => zoom * smallestText(width / zoom, height / zoom));
-  for (let step = 1; step < sizes.length; step++) expect(sizes[step]).toBeGreaterThan(sizes[step - 1]);
+  for (let step = 1; step < sizes.length; step++) expect(sizes[step]).toBeGreaterThan(Number(sizes[step - 1]));
 });
 
 it('grows with a larger default font, and does not shrink with a smaller one', () => {

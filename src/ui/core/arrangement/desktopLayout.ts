@@ -20,7 +20,7 @@ export interface LayoutInput {
   readonly hasQuestion?: boolean;
   readonly isConsoleOpen: boolean;
   /** The list of changes stands below the log. */
-  readonly hasChanges: boolean;
+  readonly hasChanges?: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
 

@@ -39,7 +39,7 @@ import { activeCell, type CellPosition, moveCell, skipFolded } from './gridNavig
 import { useHighlight } from './highlight.ts';
 import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { boundaryAfter, GAP } from './layout.ts';
+import { boundaryAfter, CELL_PADDING, GAP } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
 import { ProgressCaption } from './ProgressCaption.tsx';
 import { ProgressMarkers } from './ProgressMarkers.tsx';
@@ -379,5 +379,5 @@ function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows
 
 /** The layout as the custom properties that size rows and cells. */
 function sizeProperties(font: number, scale: number): CSSProperties & Record<`--${string}`, string | number> {
-  return { '--cell-gap': `${GAP}px`, '--fs-0': `${font}px`, '--scale': scale };
+  return { '--cell-gap': `${GAP}px`, '--cell-padding': `${CELL_PADDING}px`, '--fs-0': `${font}px`, '--scale': scale };
 }

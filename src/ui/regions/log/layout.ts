@@ -24,9 +24,11 @@ const CHAR = 0.6;
 export const GAP = 2;
 /** The least space between two index labels, and the space between a term and its text, em. */
 const SPACE = 0.35;
+/** px before a cell's text. Like the gap, it does not follow the page's scale. */
+export const CELL_PADDING = 4;
 /** A cell's borders, and its borders with padding and a margin for rounding, px. */
 const BORDERS = 2;
-const INSET = 11;
+const INSET = CELL_PADDING + 7;
 /** The extra width of a column without text if the row has room, em. */
 const PADDING = 0.7;
 /** Width of a column of folded entries, em. */

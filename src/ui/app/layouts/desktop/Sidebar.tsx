@@ -56,7 +56,9 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
 const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boolean }) {
   const showsProgress = usePageState((page) => page.showsProgress);
   const hasChanges = useArrangement((shown) => shown.hasChanges);
-  const hasRoomToSpare = useArrangement(({ isStop, maximized }) => isStop || maximized === 'view') || isEnlarged;
+  const hasRoomToSpare = useArrangement(
+    ({ isStop, maximized, desktop }) => desktop.column === 'largeLog' || maximized === 'view' || (isStop && !isEnlarged),
+  );
   return (
     <Area
       region="log"
