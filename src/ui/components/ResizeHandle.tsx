@@ -66,9 +66,7 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.shiftKey ? LARGE_STEP : STEP;
     const [growKey, shrinkKey] = side === 'left' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-    const requested = { [growKey]: size + step, [shrinkKey]: size - step, Home: minSize, End: Number.MAX_SAFE_INTEGER }[
-      event.key
-    ];
+    const requested = { [growKey]: size + step, [shrinkKey]: size - step, Home: minSize, End: Number.MAX_SAFE_INTEGER }[event.key];
     if (event.key === 'Enter') commitSize(undefined);
     else if (requested !== undefined) commitSize(Math.max(minSize, requested));
     else return;

@@ -57,6 +57,8 @@ export function isStoreColumn(column: DesktopLayout['column']): boolean {
 /** The heights of a low and of a tall window, px. */
 const LOW_HEIGHT = 560;
 export const TALL_HEIGHT = 850;
+/** From this height, the legend fits above the table of data, px. */
+const LEGEND_HEIGHT = 720;
 /** From this height of the window, the inspector fits below every view, px. */
 const INSPECTOR_HEIGHT = 800;
 
@@ -132,7 +134,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
       column === 'largeLog' || (column === 'log' && text === 'task' && wantsLargeLog(input) && hasRoomForLargeLog(input)),
     storeHeight,
     dataRows: dataRowsOf(input),
-    hasLegendAboveData: height >= TALL_HEIGHT && !input.isPresentationMode,
+    hasLegendAboveData: height >= LEGEND_HEIGHT && !input.isPresentationMode,
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Chooses the one factor that sizes the page. It becomes the root element's font size, and the build writes the lengths of all style
- * sheets in rem (`scripts/build/pxToRem.ts`). Pure.
+ * Chooses the one factor that sizes the page. It becomes the root element's font size, and the build writes the lengths of all
+ * style sheets in rem (`scripts/build/pxToRem.ts`). Pure.
  */
 
 /** The usual default font size of a browser, and the root element's font size at scale 1; px. */

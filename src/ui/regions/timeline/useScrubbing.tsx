@@ -23,7 +23,12 @@ export function seekTimeOf({ time, kind }: { readonly time: number; readonly kin
  * @param labelsHeight the height of the row of labels, px
  * @param markerScale the factor by which the canvas enlarges that row and its markers
  */
-export function useScrubbing(canvas: RefObject<HTMLCanvasElement | null>, plot: RefObject<Plot>, labelsHeight: number, markerScale: () => number = () => 1) {
+export function useScrubbing(
+  canvas: RefObject<HTMLCanvasElement | null>,
+  plot: RefObject<Plot>,
+  labelsHeight: number,
+  markerScale: () => number = () => 1,
+) {
   const { scheduler } = useApp();
   const run = useRun();
   const markers = useRef<() => MarkerLayout>(() => ({ all: [], drawn: [] }));

@@ -28,7 +28,9 @@ export function chooseLayout({ ordinals, side, box, base, charWidth, mayEnlarge,
   const size =
     larger.find((each) => {
       const layout = layoutStage(ordinals, box, each, charWidth, options);
-      return layout.detail === 'value' && layout.radius >= MIN_RADIUS_SHARE * each && mayEnlarge?.(layout);
+      return (
+        layout.detail === 'value' && layout.radius >= MIN_RADIUS_SHARE * each * (options.pageScale ?? 1) && mayEnlarge?.(layout)
+      );
     }) ?? base;
   const regular = layoutStage(ordinals, box, size, charWidth, options);
   const others = ordinals.filter((member) => !side.includes(member));
