@@ -104,6 +104,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return withNotRun(hints, hints.shellExited, hint.commands);
     case 'interrupted':
       return withNotRun(hints, hints.interrupted(hint.seconds, hint.commands.length), hint.commands);
+    case 'endedByPage':
+      return hints.endedByPage(listCommands(hints, [hint.line]));
     case 'notRun':
       return hints.notRun(listCommands(hints, hint.commands));
     case 'foreignComment':

@@ -116,7 +116,8 @@ export interface Callers {
   /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
   /**
-   * Delivers notifications to their calls' callbacks, then ends the sleeps that are due.
+   * Delivers notifications to their calls' callbacks and ends the sleeps that are due, in the order of their times. What a program
+   * sees thus does not depend on the batches, and `resume` can repeat it.
    * @param executed the actions since the last call
    */
   dispatch(notifications: readonly ClientNotification[], now: SimTime, executed?: readonly JournalEntry[]): void;
@@ -131,6 +132,16 @@ export interface Callers {
   resume(client: number, calls: readonly number[], since: SimTime, begin: () => void): boolean;
 }
 
+interface Timer {
+  readonly at: SimTime;
+  readonly client: number;
+  readonly wake: () => void;
+  readonly renewedLease: Id64 | undefined;
+}
+
+/** A resumed command's timers may lag behind the original ones by this much, if its start is known only from its first call; µs. */
+const MAX_TIMER_LAG = 1_000_000;
+
 interface PauseChange {
   readonly time: SimTime;
   readonly client: number;
@@ -140,7 +151,7 @@ interface PauseChange {
 /** One instance serves all clients of a run. */
 export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
   const open = new Map<number, (notifications: ClientNotification) => void>();
-  const timers = new Set<{ readonly at: SimTime; readonly wake: () => void; readonly renewedLease: Id64 | undefined }>();
+  const timers = new Set<Timer>();
   let isTimerFiring = false;
   const automaticCalls = new Set<number>();
   const openScriptRequests = new Set<number>();
@@ -233,7 +244,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
         return handle ?? NULL_HANDLE;
       },
       sleep(duration, onDone, renewedLease) {
-        const timer = { at: now() + duration, wake: onDone, renewedLease };
+        const timer = { at: now() + duration, client, wake: onDone, renewedLease };
         timers.add(timer);
         return { id: undefined, cancel: () => void timers.delete(timer) };
       },
@@ -270,7 +281,12 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       instant = undefined;
     },
     resume(client, calls, since, begin) {
-      resuming = { client, calls: [...calls] };
+      const remainingCalls = [...calls];
+      resuming = { client, calls: remainingCalls };
+      /** Fires the command's timers until it has repeated a call that the original had made by `time`. */
+      function catchUp(time: SimTime, isDone: () => boolean): void {
+        while (!isDone() && fireNext(time + MAX_TIMER_LAG, client));
+      }
       instant = since;
       pauseListeners.get(client)?.(isPausedAt(client, since - 1));
       begin();
@@ -280,12 +296,12 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       for (const call of calls) unclaimed.delete(call);
       const changes = pauses.filter((each) => each.client === client && each.time >= since);
       for (const item of inOrder(changes, replayed)) {
-        wake(item.time - 1);
+        if ('call' in item) catchUp(item.time, () => !remainingCalls.includes(item.call));
         deliver(item);
       }
+      catchUp(live(), () => remainingCalls.length === 0);
       wake(live());
       instant = undefined;
-      const remainingCalls = resuming.calls;
       resuming = undefined;
       const ended = new Set(replayed.filter(({ type }) => type === 'end').map(({ call }) => call));
       for (const call of remainingCalls) if (!ended.has(call)) act({ type: 'cancel', call });
@@ -294,8 +310,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   };
 
   function deliver(item: ClientNotification | PauseChange): void {
+    wake(item.time - 1);
     if ('isPaused' in item) {
-      wake(item.time - 1);
       instant = item.time;
       pauseListeners.get(item.client)?.(item.isPaused);
       return;
@@ -310,15 +326,24 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     onNotification?.(item);
   }
 
-  /** Ends the sleeps that are due, earliest first. */
+  /** Ends the sleeps that are due, including those that begin meanwhile. */
   function wake(until: SimTime): void {
-    for (const timer of [...timers].sort((a, b) => a.at - b.at)) {
-      if (timer.at > until || !timers.delete(timer)) continue;
-      instant = timer.at;
-      isTimerFiring = true;
-      timer.wake();
-      isTimerFiring = false;
-    }
+    while (fireNext(until));
+  }
+
+  /** Ends the earliest sleep, if it is due. @param client omitted: of any client */
+  function fireNext(until: SimTime, client?: number): boolean {
+    let next: Timer | undefined;
+    for (const timer of timers)
+      if (timer.at <= until && timer.at < (next?.at ?? Number.POSITIVE_INFINITY) && timer.client === (client ?? timer.client))
+        next = timer;
+    if (next === undefined) return false;
+    timers.delete(next);
+    instant = next.at;
+    isTimerFiring = true;
+    next.wake();
+    isTimerFiring = false;
+    return true;
   }
 }
 

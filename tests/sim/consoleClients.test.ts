@@ -93,7 +93,7 @@ describe('a caller', () => {
   });
 });
 
-it('sleeps end in time order, after the notifications, each at its own time', () => {
+it('sleeps and notifications are in time order, each at its own time', () => {
   const { callers, target } = openRun(100);
   const received: string[] = [];
   const sleep = (duration: number, name: string) => target.sleep(duration, () => received.push(`${name} ${target.now()}`));
@@ -104,7 +104,7 @@ it('sleeps end in time order, after the notifications, each at its own time', ()
   target.request({ ...CALL_OPTIONS, request: PUT, timeout: 5 }, () => received.push(`answer ${target.now()}`));
   expect([callers.nextWake(0), callers.nextWake(120), callers.nextWake(150)]).toEqual([120, 130, Number.POSITIVE_INFINITY]);
   callers.dispatch([end(125, 7, { type: 'timeout' })], 130);
-  expect(received).toEqual(['answer 125', 'first 120', 'second 130']);
+  expect(received).toEqual(['first 120', 'answer 125', 'second 130']);
 });
 
 describe('a resumed command', () => {
@@ -142,6 +142,15 @@ describe('a resumed command', () => {
     callers.dispatch([end(130, 5, { type: 'timeout' })], 140);
     expect(received).toEqual(['begins 30', 'first 40', 'slept 60', 'second 130']);
     expect(ask(target, () => {}).id).toBe(7);
+  });
+
+  it('catches up with the original if its timers lag behind', () => {
+    const { callers, target, acts } = openResumedRun();
+    const received: number[] = [];
+    const second = () => target.sleep(200, () => ask(target, () => {}));
+    const first = () => ask(target, () => received.push(target.now()) && second());
+    const isResumed = callers.resume(3, [4, 5], 35, () => void target.sleep(10, first));
+    expect([isResumed, received, acts]).toEqual([true, [40], []]);
   });
 
   it('cancels the calls that it does not repeat', () => {

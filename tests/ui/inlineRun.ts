@@ -24,6 +24,7 @@ import { startHistorian } from '../../src/workers/historian/historian.ts';
 import type { Run } from '../../src/workers/index.ts';
 import { openPageRun } from '../../src/workers/mainThread/runImplementation.ts';
 import type { Batch } from '../../src/workers/shared/protocol.ts';
+import type { RunSetup } from '../../src/workers/shared/runSetup.ts';
 import { awaitAfterFile } from '../cleanup/backgroundWork.ts';
 
 type Script = readonly (readonly [seconds: number, action: Action])[];
@@ -99,6 +100,11 @@ export function openInlineRun(
   openAt: SimTime,
   { actsAtOnce = true } = {},
 ): Run {
+  return openInlineSetup({ scenario, journal, openAt, nextCall: 10, exampleCalls: 0, pacing: 'horizons' }, actsAtOnce);
+}
+
+export function openInlineSetup(setup: RunSetup, actsAtOnce = false): Run {
+  const { scenario, journal, openAt } = setup;
   const cluster = createInlineRun(scenario, { journal });
   const advance = (until: SimTime, stop?: StopAt): Batch => {
     const { rows, ...rest } = advanceInline(cluster, until, stop);
@@ -110,26 +116,22 @@ export function openInlineRun(
     hasHistorian = true;
     return { postMessage: startHistorian, terminate() {} } as unknown as Worker; // the historian's client uses no other method
   }
-  const run = openPageRun(
-    { scenario, journal, openAt, nextCall: 10, exampleCalls: 0, pacing: 'horizons', prebuiltBatch: advance(openAt) },
-    startWorker,
-    ({ onBatch }) => ({
-      start: async () => initialStoreOf(scenario),
-      advance: async (until, stop) => onBatch(advance(until, stop)),
-      act(action) {
-        actInline(cluster, action);
-        if (actsAtOnce) onBatch(advance(cluster.kernel.now + 1));
-      },
-      withdrawExamples() {},
-      whenActionsRecorded: async () => {},
-      isBusy: () => false,
-      digests: async () => digestsInline(cluster),
-      abandonAdvances() {},
-      dispose() {
-        isDisposed = true;
-      },
-    }),
-  );
+  const run = openPageRun({ ...setup, prebuiltBatch: advance(openAt) }, startWorker, ({ onBatch }) => ({
+    start: async () => initialStoreOf(scenario),
+    advance: async (until, stop) => onBatch(advance(until, stop)),
+    act(action) {
+      actInline(cluster, action);
+      if (actsAtOnce) onBatch(advance(cluster.kernel.now + 1));
+    },
+    withdrawExamples() {},
+    whenActionsRecorded: async () => {},
+    isBusy: () => false,
+    digests: async () => digestsInline(cluster),
+    abandonAdvances() {},
+    dispose() {
+      isDisposed = true;
+    },
+  }));
   run.pause();
   awaitAfterFile(async () => {
     if (isDisposed) return;

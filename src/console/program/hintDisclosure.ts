@@ -50,6 +50,7 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   leftOut: 'nothing',
   interrupted: 'nothing',
   notRun: 'nothing',
+  endedByPage: 'nothing',
   foreignComment: 'nothing',
   historyExpansion: 'nothing',
   takenForOutput: 'nothing',

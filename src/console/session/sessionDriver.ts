@@ -3,7 +3,7 @@ import { type Bytes, unreachable } from '../../base/index.ts';
 import { decodeNewlines } from '../parse/newlineSymbol.ts';
 import { lacksPassword } from '../parse/passwords.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
-import type { ExitCode, Program } from '../program/effects.ts';
+import type { Program } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
 import type { Hint } from '../program/hints.ts';
 import { runProgram } from '../program/interpretEffects.ts';
@@ -16,7 +16,7 @@ import { queuedCommands, unansweredEntries } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
-import { createSession, type SessionState } from './sessionState.ts';
+import { createSession, type SessionState, statusOf } from './sessionState.ts';
 import {
   createSyntaxChecker,
   holdsPassword,
@@ -61,6 +61,10 @@ export interface Shell {
   setEndpoints(endpoints: readonly string[], env?: SessionState['env']): void;
   /** Runs the queue of a restored session. */
   resume(): void;
+  /** Kills the running command without a trace, and continues from another state. The text at the prompt stays. */
+  replaceSession(session: SessionState): void;
+  /** Says that the page has ended what this line had started. */
+  reportEnded(line: string): void;
   /** Drops the lines after `at` (virtual µs), where a new branch starts. */
   cut(at: number): void;
   /** Closes the console: interrupts the running command, and kills scripts and jobs. */
@@ -369,6 +373,12 @@ export function createShell(
     endOfInput: () => dispatch({ type: 'endOfInput' }),
     setEndpoints: (next, env = state.env) => dispatch({ type: 'setEndpoints', endpoints: next, env }),
     resume: () => dispatch({ type: 'resume', at: target.now() }),
+    replaceSession: (session) => {
+      state = { ...session, input: state.input, endpoints: state.endpoints };
+      program?.kill();
+      onChange(state);
+    },
+    reportEnded: (line) => backgroundIo.hint({ code: 'endedByPage', line }),
     cut: (at) => {
       dispatch({ type: 'cut', at });
       script?.kill();
@@ -390,11 +400,4 @@ function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): Synta
     const verdict = check(text);
     return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
-}
-
-/** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */
-function statusOf({ finished }: SessionState): ExitCode {
-  const exit = finished.at(-1)?.exit;
-  if (exit === undefined) return 0;
-  return exit.code ?? { SIGINT: 130, SIGKILL: 137 }[exit.signal];
 }

@@ -1,5 +1,6 @@
 /** The state of a console session: scrollback, history and queue. Autosave stores it, so its fields keep their spelling. */
 import type { Bytes } from '../../base/index.ts';
+import type { ExitCode } from '../program/effects.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import type { QueuedInput } from './splitInput.ts';
@@ -90,4 +91,11 @@ export function createSession(endpoints: readonly string[], env: Readonly<Record
     env,
     endpoints,
   };
+}
+
+/** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */
+export function statusOf({ finished }: SessionState): ExitCode {
+  const exit = finished.at(-1)?.exit;
+  if (exit === undefined) return 0;
+  return exit.code ?? { SIGINT: 130, SIGKILL: 137 }[exit.signal];
 }

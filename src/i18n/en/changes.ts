@@ -7,6 +7,7 @@ export const changes = {
   truncated: 'Older changes are no longer listed. Rewind to see them.',
   goTo: 'Go to a moment',
   actors: { user: 'You', script: 'Script', chaos: 'Chaos' },
+  ended: (line: string) => `The page ended “${line}”, which it could not resume.`,
   atLive: 'Now',
   inPast: 'Then',
   action: (text: string, isLeader: boolean) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,

@@ -65,6 +65,8 @@ export const consoleHints = {
     const commands = count === 1 ? 'command' : `${count} commands`;
     return `${interruption}, and the remaining ${commands} did not run. Append & to run it in the background.`;
   },
+  endedByPage: (command: RichText) =>
+    rich`The page has ended this program, because it cannot continue in a new branch or after a reload. Run it again: ${command}`,
   notRun: (commands: RichText) => rich`Not run: ${commands}`,
   andMore: (count: number) => `and ${count} more`,
   foreignComment: (line: string) => rich`Comments begin with # here: ${propose(line)}`,

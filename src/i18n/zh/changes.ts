@@ -8,6 +8,7 @@ export const changes: typeof english = {
   truncated: '更早的变化已不再列出，回退后可以查看。',
   goTo: '跳转到对应时刻',
   actors: { user: '你', script: '脚本', chaos: '混沌测试' },
+  ended: (line) => `“${line}”无法继续运行，页面已将它结束。`,
   atLive: '现在',
   inPast: '当时',
   action: (text, isLeader) => `${text}${isLeader ? '（Leader）' : ''}`,

@@ -86,11 +86,12 @@ export function createCheckpointWriter(
 
   function write(run: InlineRun, { view, notifications, thrown }: PageState, calls: readonly number[]): Checkpoint {
     const { watchCalls, endedWatches } = history;
+    const resumed = new Set(calls);
     return writeCheckpoint(
       run,
       {
         view,
-        notifications: chunkSlice(notifications, notifications.start, notifications.end).filter(({ call }) => calls.includes(call)),
+        notifications: chunkSlice(notifications, notifications.start, notifications.end).filter(({ call }) => resumed.has(call)),
         thrown: chunkSlice(thrown, thrown.start, thrown.end),
       },
       { watchCalls, endedWatches: endedWatches.filter(({ time }) => time < run.kernel.now) },

@@ -350,9 +350,9 @@ export function openPageRun(
       return isAccepted;
     },
     target: actions.trackActors(callers.of),
-    resume(client, calls, begin) {
+    resume(client, calls, begin, since) {
       const first = journal.find(({ action }) => action.type === 'call' && action.call === calls[0]);
-      return callers.resume(client, calls, first?.at ?? recording.live, begin);
+      return callers.resume(client, calls, since ?? first?.at ?? recording.live, begin);
     },
     whenIdle() {
       return new Promise((resolve) => {

@@ -4,7 +4,6 @@ import {
   holdsPassword,
   queuedCommands,
   queueWithoutPasswords,
-  requeueRunningCommand,
   type Scripts,
   type SessionLine,
   type SessionState,
@@ -14,7 +13,7 @@ import {
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { Consoles, ConsoleTab, Sessions } from './consoleState.ts';
+import type { ConsoleTab, Sessions } from './consoleState.ts';
 
 /** By client number. */
 const scriptsByRun = new WeakMap<Run, Map<number, Scripts>>();
@@ -83,9 +82,8 @@ export function takeFocusRequest(run: Run): boolean {
   return focusRequests.delete(run);
 }
 
-/** The state that a stored session continues from. It gets a new shell, and says so if the old one held files or functions. */
-export function restoredSession({ session, hasShellData }: ConsoleTab, shellResetText: () => string): SessionState {
-  const state = requeueRunningCommand(session);
+/** A stored session gets a new shell, and says so if the old one held files or functions. */
+export function withShellNotice(state: SessionState, { hasShellData }: ConsoleTab, shellResetText: () => string): SessionState {
   if (hasShellData !== true) return state;
   const { lines, nextLine, nextCommand } = state;
   const notice = {
@@ -96,18 +94,4 @@ export function restoredSession({ session, hasShellData }: ConsoleTab, shellRese
     at: lines.at(-1)?.at ?? 0,
   } as const;
   return { ...state, lines: [...lines, notice], nextLine: nextLine + 1 };
-}
-
-/** Resumes the commands that were running. A script cannot be resumed and is interrupted. */
-export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles): void {
-  for (const { client, session } of stored) {
-    const begun = shell(client);
-    if (begun === undefined || (session.running ?? session.queue[0]) === undefined) continue;
-    const isFullyResumed = run.resume(client, session.running?.calls ?? [], begun.resume);
-    if (!isFullyResumed || (session.running !== undefined && begun.isBusy())) begun.interrupt();
-    // Resuming replaces the command's lines, so its `notRun` hints are added again.
-    const replacedLines = session.lines.filter(({ command }) => command === session.running?.command);
-    for (const line of replacedLines)
-      if (line.kind === 'hint' && line.hint.code === 'notRun') begun.reportNotRun(line.hint.commands);
-  }
 }

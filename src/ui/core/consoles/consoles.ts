@@ -15,6 +15,7 @@ import {
   type MultilineShell,
   memberAt,
   queueAsPaste,
+  requeueRunningCommand,
   type ShellOptions,
   wantsInput,
   withMultilineInput,
@@ -33,7 +34,7 @@ import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
-import { openScripts, restoredSession, resumeSessions } from './carriedSessions.ts';
+import { openScripts, withShellNotice } from './carriedSessions.ts';
 import {
   initialPanes,
   isBlocked,
@@ -48,6 +49,7 @@ import {
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { initialMembers, memberOfNamedClient } from './namedClients.ts';
+import { resumeSessions } from './resumeSessions.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
 import { arrangeSides, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
 
@@ -167,6 +169,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       const scripts = openScripts(run, client, manual);
       const backup = backupOf(run);
       if (backup !== undefined && manual === undefined) scripts.save(BACKUP_FILE, backup);
+      const restored = before && withShellNotice(requeueRunningCommand(before.session), before, options.shellResetText);
       const baseShell = createShell(
         run.target(client, 'user'),
         endpointsOf(run, member),
@@ -189,7 +192,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
               return hintWithoutConsole(run.frame(), hint, client);
             return diagnoseHint(run.frame(), options.restrictHint?.(hint) ?? hint, own, client);
           },
-          initialState: before && { ...restoredSession(before, options.shellResetText), endpoints: endpointsOf(run, member) },
+          initialState: restored && { ...restored, endpoints: endpointsOf(run, member) },
         },
         (session) => {
           change(client, { session, hasShellData: scripts.hasUserData() });
@@ -342,7 +345,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   };
   followNamedClients();
   run.subscribe(followNamedClients);
-  if (stored !== undefined) void run.whenIdle().then(() => resumeSessions(run, stored.tabs, store.getState()));
+  if (stored !== undefined)
+    void run.whenIdle().then(() => resumeSessions(run, stored.tabs, store.getState(), options.shellResetText));
   return store;
 }
 

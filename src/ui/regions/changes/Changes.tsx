@@ -2,6 +2,8 @@
  * The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead.
  */
 import { type KeyboardEvent, memo, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import { formatNow } from '../../../i18n/index.ts';
 import { changeRowsOf, nowOf } from '../../../view/index.ts';
@@ -9,8 +11,9 @@ import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { endedProgramsOf } from '../../core/consoles/endedPrograms.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useFrame, useRun, useRunState, useTimedFrame } from '../../core/hooks.ts';
 import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
@@ -122,13 +125,20 @@ function Rows() {
 }
 
 function useRows() {
-  const { exampleCalls } = useRun();
+  const run = useRun();
+  const { exampleCalls } = run;
+  const programs = useStore(endedProgramsOf(run));
+  const ended = useTimedFrame(({ time }) => programs.filter(({ at }) => at <= time), shallow);
   const [known] = useState(() => new WeakMap());
   const frame = useFrame(
     (each) => each,
     (one, other) => one.changeList === other.changeList,
   );
-  return useMemo(() => changeRowsOf(frame, exampleCalls, known), [frame, exampleCalls, known]);
+  return useMemo(() => {
+    const { rows, isTruncated } = changeRowsOf(frame, exampleCalls, known);
+    // A program ends when its branch begins, which is before the user's action of that moment.
+    return { rows: [...ended, ...rows].sort((a, b) => a.at - b.at), isTruncated };
+  }, [frame, exampleCalls, known, ended]);
 }
 
 function Now() {

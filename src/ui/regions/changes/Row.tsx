@@ -1,31 +1,39 @@
 /** The texts of one row in the list of changes: its actor or delay, its sentence, and its client. */
 import { memo } from 'react';
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, truncate } from '../../../base/index.ts';
 import { formatChangeRow } from '../../../i18n/index.ts';
 import type { ChangeRow } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import type { EndedProgram } from '../../core/consoles/endedPrograms.ts';
 import { formatDelay } from '../../core/format/formatTime.ts';
 import { useRun } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
 
+/** Of the line of a program that the page has ended, characters. */
+const MAX_LINE_LENGTH = 60;
+
+type ListRow = ChangeRow | EndedProgram;
+
 interface RowProps {
-  readonly row: ChangeRow;
+  readonly row: ListRow;
   /** A row does not repeat the delay of the row above it. */
-  readonly previous: ChangeRow | undefined;
+  readonly previous: ListRow | undefined;
   readonly namesClients: boolean;
 }
 
 export const Row = memo(function Row({ row, previous, namesClients }: RowProps) {
   const messages = useMessages();
   const { actorOf } = useRun();
-  const text = formatChangeRow(messages, row, !useDrawn().card);
+  const { card } = useDrawn();
+  const text =
+    row.type === 'ended' ? messages.changes.ended(truncate(row.line, MAX_LINE_LENGTH)) : formatChangeRow(messages, row, !card);
   const action = row.type === 'action' ? row : undefined;
   const [actor, ...others] = new Set(action?.sources.map(actorOf));
   const delay = delayText(row) === delayText(previous) ? '' : delayText(row);
-  const client = action?.client ?? PAGE_CLIENT;
+  const client = (row.type === 'change' ? undefined : row.client) ?? PAGE_CLIENT;
   return (
     <>
       <span className={styles.label}>{actor === undefined || others.length > 0 ? delay : messages.changes.actors[actor]}</span>{' '}
@@ -38,6 +46,6 @@ export const Row = memo(function Row({ row, previous, namesClients }: RowProps) 
 }, deepEqual);
 
 /** The delay is empty for an action, for its direct effects, and before the first action. */
-function delayText(row: ChangeRow | undefined): string {
+function delayText(row: ListRow | undefined): string {
   return formatDelay(row?.type === 'change' ? (row.delay ?? 0) : 0);
 }

@@ -70,12 +70,16 @@ export function withPendingInput(sessions: Sessions, latest: Sessions | undefine
   return { ...sessions, tabs };
 }
 
+const FAULT_COMMAND = /^\s*fault\s/;
+
 /** The session as it was at `end`, with the command that was running. Later commands remain in its history. */
 function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): ConsoleTab {
   const { session } = tab;
   const runningCommand = commandAt(session, end);
   const calls = runningCommand?.calls.filter((call) => known.has(call)) ?? [];
-  const isResumable = runningCommand !== undefined && calls.length > 0;
+  // Without a call, it has either not begun, or is waiting, as `sleep` does. A fault is in the journal, and must not run again.
+  const isWaiting = runningCommand !== undefined && runningCommand.since < end && !FAULT_COMMAND.test(runningCommand.line);
+  const isResumable = runningCommand !== undefined && (calls.length > 0 || isWaiting);
   const truncated: SessionState = {
     ...session,
     lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== runningCommand?.command)),

@@ -40,9 +40,10 @@ export interface RunActions {
    *
    * @param calls the calls that the command had made
    * @param begin restarts the command
+   * @param since when it started, virtual µs; the default is the time of its first call
    * @returns false if the command did not repeat all of those calls, and so cannot continue
    */
-  resume(client: number, calls: readonly number[], begin: () => void): boolean;
+  resume(client: number, calls: readonly number[], begin: () => void, since?: number): boolean;
 
   /** All actions executed up to live, in order. With the scenario, they reproduce the run on any machine. */
   journal(): readonly JournalEntry[];

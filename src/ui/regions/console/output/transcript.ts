@@ -9,7 +9,7 @@ export function transcriptOf(lines: readonly SessionLine[]): readonly SessionLin
   const shown: SessionLine[] = [];
   let usageIndex: number | undefined;
   for (const line of lines) {
-    if (line.kind === 'exit' && line.exit.signal === undefined) continue;
+    if (line.kind === 'exit' && line.exit.signal !== 'SIGINT') continue;
     if (line.kind === 'echo') usageIndex = undefined;
     if (line.kind === 'stdout' && line.text === USAGE_START && shown.at(-1)?.kind === 'stderr') usageIndex = shown.length;
     if (usageIndex !== undefined && isHintLine(line)) {

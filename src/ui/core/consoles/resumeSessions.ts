@@ -1,0 +1,43 @@
+/** Continues the programs of stored sessions after a branch or a reload, and reports those that cannot be continued. */
+import { endRunningCommand, linesOfRunningJobs, type Shell } from '../../../console/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { withShellNotice } from './carriedSessions.ts';
+import type { Consoles, ConsoleTab } from './consoleState.ts';
+import { publishEndedPrograms } from './endedPrograms.ts';
+
+export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles, shellResetText: () => string): void {
+  const sessions = stored.flatMap((tab) => {
+    const own = shell(tab.client);
+    if (own === undefined) return [];
+    resumeCommand(run, tab, own, shellResetText);
+    endJobs(run, tab, own);
+    return { client: tab.client, lines: own.state().lines };
+  });
+  publishEndedPrograms(run, sessions);
+}
+
+/** The command runs again, and gets the responses that it had. A script cannot, and neither can a command that has read input. */
+function resumeCommand(run: Run, tab: ConsoleTab, shell: Shell, shellResetText: () => string): void {
+  const { running, queue, lines } = tab.session;
+  if ((running ?? queue[0]) === undefined) return;
+  // A run file does not say when the command started.
+  const isRepeated = run.resume(tab.client, running?.calls ?? [], shell.resume, running?.since || undefined);
+  if (running === undefined) return;
+  if (!isRepeated || shell.isBusy()) {
+    shell.replaceSession(withShellNotice(endRunningCommand(tab.session, run.live()), tab, shellResetText));
+    return;
+  }
+  // Resuming replaces the command's lines, so its `notRun` hints are added again.
+  for (const line of lines.filter(({ command }) => command === running.command))
+    if (line.kind === 'hint' && line.hint.code === 'notRun') shell.reportNotRun(line.hint.commands);
+}
+
+/** Background jobs ended with the old shell. Their open calls, such as a watch, would stay on the stage. */
+function endJobs(run: Run, { client, session }: ConsoleTab, shell: Shell): void {
+  const lines = linesOfRunningJobs(session.lines);
+  if (lines.length === 0) return;
+  for (const line of lines) shell.reportEnded(line);
+  const resumed = new Set(session.running?.calls);
+  for (const { id, ...call } of run.latestFrame().calls)
+    if (call.client === client && call.state === 'open' && !resumed.has(id)) run.act({ type: 'cancel', call: id });
+}
