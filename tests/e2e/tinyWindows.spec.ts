@@ -102,7 +102,7 @@ test('a homework’s challenge folds on a phone, before and after it is solved',
   await expect(page.locator('[data-challenge] summary')).toBeVisible();
 
   await typeLine(page, 'fault stop 2,3');
-  await expect(page.locator('[data-health="stopped"]')).toHaveCount(2);
+  await expect(page.locator('[data-stage-member][data-health="stopped"]')).toHaveCount(2);
   await advanceBy(page, SECOND);
   await runLine(page, 'put a 1');
   await advanceBy(page, 4 * SECOND);

@@ -7,7 +7,7 @@ import type { CommandOptions } from '../commands/commandHelpers.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { ExitCode } from '../program/effects.ts';
 import type { ProgramIo, RunningProgram, SessionFileSystem } from '../program/programIo.ts';
-import type { SyntaxVerdict } from './splitInput.ts';
+import type { SyntaxChecker, SyntaxVerdict } from './splitInput.ts';
 
 export interface Scripts extends SessionFileSystem {
   /**
@@ -65,4 +65,14 @@ export interface Script {
   readonly backgroundIo: Pick<ProgramIo, 'stdout' | 'stderr' | 'hint' | 'started' | 'waiting'>;
   /** Called before exit if the shell itself terminated: by `exit`, by `set -e`, or on an unset variable. */
   onShellExit(): void;
+}
+
+/**
+ * Combines the plain checker with the shell's. Plain lines also go to the shell's, as they may use definitions from earlier lines.
+ */
+export function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): SyntaxChecker {
+  return (text) => {
+    const verdict = check(text);
+    return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
+  };
 }

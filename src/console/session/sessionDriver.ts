@@ -14,7 +14,7 @@ import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadI
 import { startedHistory } from './history.ts';
 import { queuedCommands, unansweredEntries } from './queuedCommands.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
-import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
+import { combineCheckers, type Script, type ScriptShell, type Scripts } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
 import { createSession, type SessionState, statusOf } from './sessionState.ts';
 import {
@@ -389,15 +389,5 @@ export function createShell(
       script?.kill();
       scripts?.loaded()?.endJobs();
     },
-  };
-}
-
-/**
- * Combines the plain checker with the shell's. Plain lines also go to the shell's, as they may use definitions from earlier lines.
- */
-function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): SyntaxChecker {
-  return (text) => {
-    const verdict = check(text);
-    return verdict.is === 'shell' || verdict.is === 'complete' ? checkScript(text, verdict.is === 'complete') : verdict;
   };
 }

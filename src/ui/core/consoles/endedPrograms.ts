@@ -4,9 +4,6 @@ import type { SessionLine } from '../../../console/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export interface EndedProgram {
-  readonly type: 'ended';
-  /** Negative, unlike the id of a change. */
-  readonly id: number;
   /** Virtual µs. */
   readonly at: number;
   readonly client: number;
@@ -32,6 +29,8 @@ export function publishEndedPrograms(
       line.kind === 'hint' && line.hint.code === 'endedByPage' && line.at > 0 ? { client, at: line.at, line: line.hint.line } : [],
     ),
   );
-  const programs = ended.map((program, i): EndedProgram => ({ type: 'ended', id: -1 - i, ...program }));
-  endedProgramsOf(run).setState(programs, true);
+  endedProgramsOf(run).setState(
+    ended.toSorted((a, b) => a.at - b.at),
+    true,
+  );
 }

@@ -17,6 +17,7 @@ import { useFrame, useRun, useRunState, useTimedFrame } from '../../core/hooks.t
 import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
+import { listRowsOf } from './listRows.ts';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
 
@@ -136,8 +137,7 @@ function useRows() {
   );
   return useMemo(() => {
     const { rows, isTruncated } = changeRowsOf(frame, exampleCalls, known);
-    // A program ends when its branch begins, which is before the user's action of that moment.
-    return { rows: [...ended, ...rows].sort((a, b) => a.at - b.at), isTruncated };
+    return { rows: listRowsOf(rows, ended), isTruncated };
   }, [frame, exampleCalls, known, ended]);
 }
 

@@ -2,20 +2,17 @@
 import { memo } from 'react';
 import { deepEqual, truncate } from '../../../base/index.ts';
 import { formatChangeRow } from '../../../i18n/index.ts';
-import type { ChangeRow } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import type { EndedProgram } from '../../core/consoles/endedPrograms.ts';
 import { formatDelay } from '../../core/format/formatTime.ts';
 import { useRun } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
+import type { ListRow } from './listRows.ts';
 
 /** Of the line of a program that the page has ended, characters. */
 const MAX_LINE_LENGTH = 60;
-
-type ListRow = ChangeRow | EndedProgram;
 
 interface RowProps {
   readonly row: ListRow;

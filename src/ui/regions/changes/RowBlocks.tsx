@@ -3,18 +3,18 @@
  * the same height. Rows stay in the normal flow, so they wrap, and no script has to position them.
  */
 import { type ReactNode, type RefObject, useEffect, useReducer, useRef } from 'react';
-import type { ChangeRow } from '../../../view/index.ts';
+import type { ListRow } from './listRows.ts';
 
 const BLOCK_SIZE = 10;
 /** This many of the newest rows are always rendered, so that a new row does not wait for an observer. */
 const NEWEST_COUNT = 24;
 
 interface RowBlocksProps {
-  readonly rows: readonly ChangeRow[];
+  readonly rows: readonly ListRow[];
   /** This row is always rendered, because a screen reader reads it. */
   readonly activeId: number | undefined;
   readonly scroller: RefObject<HTMLElement | null>;
-  readonly children: (row: ChangeRow, index: number) => ReactNode;
+  readonly children: (row: ListRow, index: number) => ReactNode;
 }
 
 export function RowBlocks({ rows, activeId = 0, scroller, children }: RowBlocksProps) {
