@@ -106,7 +106,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     view: opened.view,
     panel: maximized === undefined || maximized === 'panel' ? panels.at(-1) : undefined,
     isConsoleOpen: opened.isConsoleOpen,
-    hasChanges,
+    hasTextBelowLog: (hasChanges || drawn.card === true) && disclosure.explanations,
     maximized,
   });
 

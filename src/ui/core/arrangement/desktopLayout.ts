@@ -19,8 +19,8 @@ export interface LayoutInput {
   /** The selected item is a question. */
   readonly hasQuestion?: boolean;
   readonly isConsoleOpen: boolean;
-  /** The list of changes stands below the log. */
-  readonly hasChanges?: boolean;
+  /** The list of changes or the quorum card stands below the log, and is not withheld. */
+  readonly hasTextBelowLog?: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
 
@@ -139,8 +139,8 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
 }
 
 /** A task's log is large if the text speaks of it, or if nothing below it has a use for the height. */
-function wantsLargeLog({ subject, drawn, panel, hasChanges }: LayoutInput): boolean {
-  return panel === undefined && (subject?.region === 'log' || !(drawn.card || hasChanges));
+function wantsLargeLog({ subject, panel, hasTextBelowLog }: LayoutInput): boolean {
+  return panel === undefined && (subject?.region === 'log' || !hasTextBelowLog);
 }
 
 /** The lowest window in which the large log of five members fits above a card and the console; px. */
