@@ -24,7 +24,7 @@ export { COMMAND_NAMES } from './parse/commandTable.ts';
 export { correctedLines } from './parse/correctLine.ts';
 export { unclosedQuoteIn } from './parse/detectContinuation.ts';
 export { endlessCommand } from './parse/endlessCommands.ts';
-export { type ReleaseStep, releaseStepOf, serverArgumentsOf } from './parse/etcdRelease.ts';
+export { type ReleaseStep, releaseStepOf, serverArgumentsOf, serverLogFileOf } from './parse/etcdRelease.ts';
 export { escapeFaultOperators } from './parse/faultOperators.ts';
 export { goQuote } from './parse/goText.ts';
 export type { HelpKey } from './parse/help.ts';

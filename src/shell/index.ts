@@ -35,6 +35,11 @@ function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
   const functions = new Set(origin.functions);
   const missingValues = new Map(origin.missingValues);
   let shell = origin.shell?.fork(functions, missingValues);
+  let saving: Promise<void> | undefined;
+  const save: Scripts['save'] = (path, data) => {
+    if (shell === undefined) files.push([absolutePath(HOME, path), data, clock.stamp()]);
+    else shell.save(path, data);
+  };
   return {
     fork: () => scriptsFrom({ clock, files, functions, missingValues, shell }, {}),
     startClock: (now) => {
@@ -49,16 +54,20 @@ function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
         execNeedsShell(line, (name) => functions.has(name)) || [...missingValues.keys()].some((name) => isEmpty(name) && uses(name))
       );
     },
-    loaded: () => shell,
+    loaded: () => (saving === undefined ? shell : undefined),
     load: async () => {
+      if (saving !== undefined) await saving;
       if (shell !== undefined) return shell;
       const { createBash } = await import('./lazyEntry.ts');
       shell ??= createBash(functions, missingValues, files, clock, options);
       return shell;
     },
-    save: (path, data) => {
-      if (shell === undefined) files.push([absolutePath(HOME, path), data, clock.stamp()]);
-      else shell.save(path, data);
+    save,
+    saveLater: (path, data) => {
+      saving = data.then((arrived) => {
+        save(path, arrived);
+        saving = undefined;
+      });
     },
     hasFolder: (path) => {
       if (shell !== undefined) return shell.hasFolder(path);

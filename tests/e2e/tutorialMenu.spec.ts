@@ -34,6 +34,8 @@ test('the article’s commands run from wget to the watch in one transcript, whi
   await expect(page.getByText('Started a single etcd member').first()).toBeVisible();
 
   await typeLine(page, 'less nohup.out');
+  await expect(page.getByRole('log').getByText('"msg":"starting an etcd server"')).toBeAttached();
+  await typeLine(page, 'less etcd.log');
   await page.getByRole('log').getByRole('button', { name: 'Server log' }).click();
   await expect(page.locator('[data-region="panel"][data-panel="memberLog"]')).toBeVisible();
 

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /** `etcd` and other host commands on the page: after a restore, and in a challenge. */
 import { expect, test, vi } from 'vitest';
+import { serverLogFileOf } from '../../src/console/index.ts';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import type { RunChallenge } from '../../src/runs/index.ts';
 import { consolesOf, createInlineApp, pass, printed } from './learn/tutorial/inlineApp.ts';
@@ -69,4 +70,29 @@ test('etcd keeps an unused console, and the split', async () => {
   await enter('nohup ./etcd &');
   expect(app.runs.getState().run).not.toBe(run);
   expect(consolesOf(app).getState()).toMatchObject({ panes, tabs: [{ client: 1 }, { client: 2 }] });
+});
+
+test('nohup.out has the start-up log, in the folder of the article and for the rest of a paste', async () => {
+  const { app, enter } = openPage();
+  await enter('tar zxf etcd-v3.5.15-linux-amd64.tar.gz\nln -s etcd-v3.5.15-linux-amd64 etcd\ncd etcd');
+  await enter('nohup ./etcd &\ngrep -c "starting an etcd server" nohup.out');
+  expect(printed(app)).toMatch(/\n1$/);
+  for (const reader of ['less', 'cat', 'tail']) {
+    await enter(`clear\n${reader} nohup.out`);
+    expect(printed(app), reader).toMatch(/^\{"level":.*"msg":"serving client traffic insecurely/s);
+  }
+  await enter('clear\necho more >> nohup.out; grep -c "starting an etcd\\|^more" nohup.out; rm nohup.out; ls');
+  expect(printed(app)).toBe('2\netcd\netcdctl\netcdutl');
+});
+
+test.each([
+  ["nohup ./etcd --listen-client-urls 'http://0.0.0.0:2379' &", 'nohup.out'],
+  ['cd etcd && nohup ./etcd &', 'nohup.out'],
+  ['nohup etcd --data-dir etcd > etcd.log 2>&1 &', 'etcd.log'],
+  ['./etcd 2>/tmp/log &', '/tmp/log'],
+  ['nohup ./etcd >/dev/null &', undefined],
+  ['./etcd > out &', undefined],
+  ['./etcd &', undefined],
+])('the log of %s goes to %s', (line, file) => {
+  expect(serverLogFileOf(line)).toBe(file);
 });

@@ -20,6 +20,19 @@ export function releaseStepOf([name, ...args]: readonly string[]): ReleaseStep |
   return { type: 'unpack', folder, into: optionValue('-C') ?? '.', isVerbose: options.includes('v') };
 }
 
+const SERVER_COMMAND = /^[\s{(]*(?:(?:sudo|nohup|env|\w+=\S*)\s+)*(?:\S*\/)?etcd(?:[\s&]|$)/;
+
+/** The file that gets the server's log: nohup.out, or the target of a redirection. Undefined if it is none, or not a plain path. */
+export function serverLogFileOf(line: string): string | undefined {
+  const command = line.split(/;|&&|(?<!\\)\n/).find((each) => SERVER_COMMAND.test(each)) ?? '';
+  const isNohup = /\bnohup\s/.test(command);
+  const stdout = /\s1?>>? *([^\s&]+)/.exec(command)?.[1];
+  const stderr = /[2&]>>? *([^\s&]+)/.exec(command)?.[1];
+  const followsStdout = isNohup || command.includes('2>&1');
+  const file = stderr ?? (followsStdout ? stdout : undefined) ?? (isNohup ? 'nohup.out' : undefined);
+  return file !== undefined && /^(?!\/dev\/)[\w./-]+$/.test(file) ? file : undefined;
+}
+
 /** The arguments of `etcd`, with or without a path and `nohup`. Undefined for any other command. */
 export function serverArgumentsOf(words: readonly string[]): readonly string[] | undefined {
   const [name = '', ...args] = words[0] === 'nohup' ? words.slice(1) : words;

@@ -30,6 +30,8 @@ export interface Scripts extends SessionFileSystem {
   hasUserData(): boolean;
   /** A shell for another run, with the same files, functions and working directory, and without jobs. */
   fork(): Scripts;
+  /** Saves a file whose data is still to come. Until then, lines that need the shell wait. @param data must not reject */
+  saveLater(path: string, data: Promise<Bytes>): void;
   /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }

@@ -69,8 +69,16 @@ export class Files extends InMemoryFs {
   }
 
   override async appendFile(path: string, content: string | Uint8Array, options?: Options): Promise<void> {
-    await super.appendFile(path, ...asBytes(content, options));
+    await super.appendFile(throughLinks(this, path), ...asBytes(content, options));
     await this.#stamp(path);
+  }
+
+  override writeFileSync(...[path, ...rest]: Parameters<InMemoryFs['writeFileSync']>): void {
+    super.writeFileSync(throughLinks(this, path), ...rest);
+  }
+
+  override async rm(path: string, options?: Parameters<InMemoryFs['rm']>[1]): Promise<void> {
+    await super.rm(throughLinks(this, path), options);
   }
 
   override mkdirSync(path: string, options?: Parameters<InMemoryFs['mkdirSync']>[1]): void {
@@ -100,6 +108,12 @@ export class Files extends InMemoryFs {
     const now = this.#clock.stamp();
     await super.utimes(path, now, now);
   }
+}
+
+/** just-bash follows a link to a folder only when it reads, so a file written after `ln -s … etcd; cd etcd` could not be read. */
+function throughLinks(files: InMemoryFs, path: string): string {
+  // biome-ignore lint/complexity/useLiteralKeys: the method is private, and the public `realpath` is asynchronous
+  return files['resolveIntermediateSymlinks'](path);
 }
 
 /** Unescapes the non-UTF-8 bytes in text that is written. */

@@ -1,12 +1,16 @@
 /** Carries out `./etcd` at the prompt: replaces the run with a single member, with Undo, and shows its server log. */
 
-import { type MemberStart, stepSession } from '../../../console/index.ts';
-import { defaultScenario, openPlannedRun, readRestoreOptions } from '../../../workers/index.ts';
+import { type Bytes, utf8Encode } from '../../../base/index.ts';
+import { type MemberStart, serverLogFileOf, stepSession } from '../../../console/index.ts';
+import { jsonLine } from '../../../view/index.ts';
+import { defaultScenario, openPlannedRun, type Run, readRestoreOptions } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { carrySessions } from '../../core/consoles/carriedSessions.ts';
+import { carrySessions, openScripts } from '../../core/consoles/carriedSessions.ts';
 import { withShown } from '../../core/consoles/consolePanes.ts';
 import type { Consoles, ConsoleTab } from '../../core/consoles/consoles.ts';
+import { formatTimestamp } from '../../core/format/formatTimestamp.ts';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
+import { whenStarted } from '../../core/stores/runs.ts';
 import { withdrawRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 
@@ -23,7 +27,7 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     return;
   }
   const shell = consoles.shell(client);
-  const { queue = [] } = shell?.state() ?? {};
+  const { queue = [], running } = shell?.state() ?? {};
   shell?.clearQueue();
   if (queue.length > 0) shell?.interrupt();
   const scenario = {
@@ -40,6 +44,8 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     active: client,
     open: arrangement.getState().isConsoleOpen,
   });
+  const logFile = serverLogFileOf(running?.line ?? '');
+  if (logFile !== undefined) openScripts(run, client, undefined).saveLater(logFile, startupLog(run));
   const resume = (tab: ConsoleTab): ConsoleTab => {
     const session =
       hint === undefined ? tab.session : stepSession(tab.session, { type: 'hint', hint, isBackground: true, at: 0 }).state;
@@ -55,4 +61,13 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
   });
   if (arrangement.getState().subject === undefined) arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
   run.play();
+}
+
+/** What the member has logged when the run opens, as etcd writes it. The file does not grow afterwards. */
+async function startupLog(run: Run): Promise<Bytes> {
+  await whenStarted(run);
+  // A run that has failed says so itself.
+  const log = await run.query('logLines', OPEN_AT, 1, { level: 'info', text: '' }).catch(() => undefined);
+  const lines = log?.lines.map((line) => `${jsonLine(line, formatTimestamp(run.scenario.epoch, line.wallTime))}\n`) ?? [];
+  return utf8Encode(lines.join(''));
 }
