@@ -3,6 +3,7 @@
 import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
+import { formatKeyHint } from './formatKeyHint.ts';
 import { formatResult } from './formatResult.ts';
 import { joinRich, propose, proposeAs, type RichText, toPlainText } from './richText/proposals.ts';
 
@@ -186,9 +187,10 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'restoreHere':
       return hints.restoreHere(messages.snapshotRestore.choose);
     case 'noSuchKey':
-      return hints.noSuchKey(hint.key);
     case 'nothingFound':
-      return formatNothingFound(hints, hint);
+    case 'nothingDeleted':
+    case 'watchedKeys':
+      return formatKeyHint(messages, hint);
     case 'deadline':
       return formatDeadline(messages, hints, hint);
     case 'unhealthy': {
@@ -316,29 +318,6 @@ const INDETERMINATE_ERRORS: ReadonlySet<string> = new Set([
 
 /** Below this timeout, in seconds, even a healthy cluster may not respond in time. */
 const SHORT_TIMEOUT_SECONDS = 1;
-
-function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
-  const { nothingFound: text, sentenceSeparator: separator } = hints;
-  const { range, revision, isFiltered, isOwnStore, isThereNow } = hint;
-  if (isFiltered) return text.filtered;
-  const why = (): string => {
-    switch (range.is) {
-      case 'all':
-        return text.all(revision);
-      case 'key':
-        return text.key(range.key, revision, isThereNow);
-      case 'prefix':
-        return text.prefix(range.prefix, revision);
-      case 'from':
-        return text.from(range.key, revision);
-      case 'range':
-        return text.range(range.key, range.end, revision);
-      case 'backwards':
-        return text.backwards(range.key, range.end);
-    }
-  };
-  return isOwnStore && range.is !== 'backwards' ? why() + separator + text.ownStore : why();
-}
 
 /** Classifies a lookalike character, such as a curly quote or full-width punctuation. */
 function lookalikeKind(found: string, intended: string): keyof Hints['lookalike'] {

@@ -77,7 +77,7 @@ test('an empty result gets a hint about the query', async () => {
     ['get "" --prefix --rev=1', /^At revision 1 the store was empty/],
     ['get a b', /^There is no key from a up to b \(exclusive\)/],
     ['get a b --keys-only', /^There is no key from a up to b/],
-    ['get z a', /^The range is empty: a does not sort after z/],
+    ['get z a', /^Two arguments are a range, not two keys\. This one is empty, because a does not sort after z/],
     ['get j --prefix', /^No key begins with j/],
     ['get k --prefix --rev=1', /^At revision 1 no key began with k/],
     ['get x --from-key', /^There is no key from x on/],

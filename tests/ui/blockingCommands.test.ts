@@ -257,7 +257,7 @@ test('a new watch ends the previous result, and says if its member is behind', a
   run.act({ type: 'hold', message: 'MsgApp', links: [[3, 1]] });
   await type(2, 'put a 1');
   await type(2, 'watch a');
-  expect(headline()).toBe('Client 2 began to watch for changes from revision 3 on.');
+  expect(headline()).toBe('Client 2 began to watch the key a. It gets changes from revision 3 on.');
   await type(1, 'watch a');
   expect(headline()).toBe('Client 1’s watch may be late, because n1 is behind. It is at revision 1, the cluster at 2.');
 });
@@ -291,7 +291,7 @@ test('a watch counts the events that it has replayed, and names the fault of its
   expect(headline()).toBe('Client 1 is isolated, so no new events reach its watch.');
   await type(1, '^C');
   run.seek(time);
-  expect(headline()).toBe('Client 1’s watch replayed 2 past events. It started at revision 3, and stays open.');
+  expect(headline()).toBe('Client 1’s watch of the key a replayed 2 past events from revision 3. It stays open.');
 });
 
 test('every typed keep-alive has a result, and its repetitions displace none', async () => {

@@ -7,7 +7,7 @@ import {
   diagnoseHint,
   type FaultResult,
   type Hint,
-  isRepeatedHint,
+  isOmittedHint,
   memberAt,
   queuedCommands,
   type SessionState,
@@ -127,7 +127,7 @@ export class Terminal {
           if (action.type === 'output') {
             output[action.to] += action.data;
             onOutput(action.to, action.data);
-          } else if (action.type === 'hint' && !isRepeatedHint(this.#state(), action.hint)) this.#giveHint(action.hint);
+          } else if (action.type === 'hint' && !isOmittedHint(this.#state(), action.hint)) this.#giveHint(action.hint);
           else if (action.type === 'exited') {
             const { code, signal } = action.exit;
             lastExit = code ?? (signal === 'SIGINT' ? 130 : 137);

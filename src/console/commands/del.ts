@@ -4,10 +4,11 @@ import type { DeleteRangeRequest } from '../../engine/server/api/index.ts';
 import { DEL } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
-import { type ExitCode, printError, type Steps } from '../program/effects.ts';
+import { type ExitCode, emitHint, printError, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { callAndDisplay } from './callAndDisplay.ts';
-import { type CommandContext, exitWithUsage } from './commandHelpers.ts';
+import { openClient } from './clientSetup.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage } from './commandHelpers.ts';
+import { hintForKeys } from './keyHints.ts';
 
 /** The delay (µs) during which the user can cancel a range deletion. */
 const RANGE_PAUSE = 2_000_000;
@@ -16,7 +17,16 @@ const RANGE_PAUSE = 2_000_000;
 export function* del(context: CommandContext): Steps<ExitCode> {
   const request = yield* delRequest(context);
   if (!request.ok) return request.error;
-  return yield* callAndDisplay(context, request.value);
+  const client = yield* openClient(context);
+  if (!client.ok) return client.error;
+  const response = yield* callOrExit(client.value, request.value, commandTimeout(context));
+  if (!response.ok) return response.error;
+  const exit = yield* display(response.value, client.value);
+  if (response.value.deleted > 0 || client.value.writer !== 'simple') return exit;
+  const { args, flags } = context;
+  const isPrefix = boolFlag(flags, DEL.prefix);
+  yield* emitHint(hintForKeys({ name: 'del', args, flags, isPrefix, isFromKey: boolFlag(flags, DEL.fromKey) }));
+  return exit;
 }
 
 /** Builds the request from the arguments. A range without `--range` first prints a warning and pauses. */

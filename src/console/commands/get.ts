@@ -8,7 +8,7 @@ import { type ExitCode, emitHint, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { openClient } from './clientSetup.ts';
 import { type CommandContext, callOrExit, commandTimeout, display, EXIT, exitWithError, exitWithUsage } from './commandHelpers.ts';
-import { hintForEmptyResult } from './emptyResultHint.ts';
+import { hintForEmptyResult } from './keyHints.ts';
 
 const ORDERS: Readonly<Record<string, SortOrder>> = { '': 'none', ASCEND: 'ascend', DESCEND: 'descend' };
 const TARGETS: Readonly<Record<string, SortTarget>> = {
@@ -36,16 +36,16 @@ export function* get(context: CommandContext): Steps<ExitCode> {
   if (valueOnly && writer !== 'simple')
     return yield* exitWithError(EXIT.badArgs, 'print-value-only is only for `--write-out=simple`');
   const exit = yield* display(response.value, { ...client.value, valueOnly });
-  if (response.value.kvs.length === 0 && writer === 'simple' && exit === EXIT.success)
-    yield* emitHint(
-      hintForEmptyResult(
-        request.value,
-        response.value,
-        context.args,
-        boolFlag(context.flags, GET.prefix),
-        boolFlag(context.flags, GET.fromKey),
-      ),
-    );
+  if (response.value.kvs.length > 0 || writer !== 'simple' || exit !== EXIT.success) return exit;
+  const { args, flags } = context;
+  const command = {
+    name: 'get',
+    args,
+    flags,
+    isPrefix: boolFlag(flags, GET.prefix),
+    isFromKey: boolFlag(flags, GET.fromKey),
+  } as const;
+  yield* emitHint(hintForEmptyResult(command, request.value, response.value));
   return exit;
 }
 

@@ -15,6 +15,7 @@ import {
   type StreamEvent,
   type StreamNumber,
 } from '../program/effects.ts';
+import type { Hint } from '../program/hints.ts';
 import { keyRange } from '../program/keyRange.ts';
 import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeepAlive.ts';
 import { execute } from './builtInPrograms.ts';
@@ -28,6 +29,7 @@ import {
   exitWithError,
   exitWithUsage,
 } from './commandHelpers.ts';
+import { hintForKeys } from './keyHints.ts';
 import { splitWords } from './txnParser.ts';
 
 /** The parsed arguments of a watch. */
@@ -48,6 +50,8 @@ interface KeyVariables {
 interface OpenWatch {
   readonly request: WatchRequest;
   readonly exec: readonly Bytes[];
+  /** About its keys, for when the server has answered. */
+  readonly hint: Hint | undefined;
 }
 
 const NO_COMMANDS = 'bad number of arguments (found separator --, but no commands)';
@@ -70,7 +74,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
   if (!client.ok) return client.error;
   const request = watchRequest(read.value);
   if (!request.ok) return yield* exitWithUsage(context, request.error);
-  const open: OpenWatch = { request: request.value, exec: read.value.exec };
+  const open: OpenWatch = { request: request.value, exec: read.value.exec, hint: hintForWatch(read.value, variables) };
   const keeper = createIdleKeeper(client.value);
   yield* openWatch(client.value, 1, open.request);
   for (;;) {
@@ -80,7 +84,7 @@ export function* watch(context: CommandContext): Steps<ExitCode> {
     if (eventResult === 'continue') continue;
     if (eventResult !== 'canceled') return eventResult;
     const exitCode = yield* exitWithError(EXIT.interrupted, 'watch is canceled by the server');
-    yield* hintAtEnd(client.value, open.request, reply.event);
+    yield* hintAtEnd(client.value, open, reply.event);
     return exitCode;
   }
 }
@@ -103,7 +107,7 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
       // The session continues without this watch.
       watches.delete(reply.stream);
       yield { type: 'close', stream: reply.stream };
-      yield* hintAtEnd(client, open.request, reply.event);
+      yield* hintAtEnd(client, open, reply.event);
       continue;
     }
     if (reply.type !== 'line') return yield* exitWithError(EXIT.invalidInput, 'error reading watch request line: EOF');
@@ -129,7 +133,7 @@ function* watchInteractively(context: CommandContext, variables: KeyVariables): 
         continue;
       }
       const stream = ++keeper.streams;
-      watches.set(stream, { request: request.value, exec: read.value.exec });
+      watches.set(stream, { request: request.value, exec: read.value.exec, hint: hintForWatch(read.value, variables) });
       yield* openWatch(client, stream, request.value);
     }
   }
@@ -149,7 +153,10 @@ function* handleEvent(
 ): Steps<ExitCode | 'continue' | 'canceled'> {
   const response = toResponse(event);
   // The creation response prints nothing unless the watch was rejected.
-  if (response.created && !response.canceled) return 'continue';
+  if (response.created && !response.canceled) {
+    yield* emitHint(open.hint);
+    return 'continue';
+  }
   if (response.canceled) yield* printError(`watch was canceled (${describeEnd(response)})\n`);
   else if (response.events.length === 0) yield* print(`progress notify: ${response.header.revision}\n`);
   const exit = yield* showEvents(response, client);
@@ -261,11 +268,20 @@ function watchRequest({ args, flags }: WatchArgs): Result<WatchRequest, Bytes> {
   });
 }
 
-function* hintAtEnd(client: ClientConfig, { startRevision }: WatchRequest, event: StreamEvent): Steps<void> {
+/** There is none for a key from the environment, because a corrected line would conflict with it. */
+function hintForWatch({ args, flags, exec }: WatchArgs, variables: KeyVariables): Hint | undefined {
+  if (variables.key !== '') return undefined;
+  if (args.length > 2) return { code: 'dropped', words: args.slice(1).map(utf8Decode), instead: undefined };
+  return hintForKeys({ name: 'watch', args, flags, isPrefix: boolFlag(flags, WATCH.prefix), isFromKey: false, exec });
+}
+
+function* hintAtEnd(client: ClientConfig, { request, hint }: OpenWatch, event: StreamEvent): Steps<void> {
+  const { startRevision } = request;
   const error: ApiError | undefined = event.type === 'end' ? event.error : undefined;
   if (error !== undefined) yield* emitErrorHint(client, 'watch', error, undefined, { revision: startRevision });
   else if (toResponse(event).compactRevision > 0) yield* emitHint({ code: 'watchCompacted' });
   else if (startRevision < 0) yield* emitHint({ code: 'compacted', revision: startRevision });
+  else if (hint?.code === 'watchedKeys' && hint.range.is === 'backwards') yield* emitHint(hint);
 }
 
 /** Returns the client library's message for a cancelled watch. Without a reason, it reports a compacted or future revision. */

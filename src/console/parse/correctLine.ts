@@ -35,8 +35,6 @@ function candidates(line: string, hint: Hint): readonly string[] {
       return [replaceLookalikes(hint.meant === ' ' ? withAsciiSpaces(line) : replaceImePunctuation(line))];
     case 'dropped':
       return hint.instead === undefined ? [line.replace(/(?<= )[{[].*[}\]](?= -|$)/, quoteWord)] : [];
-    case 'noSuchKey':
-      return /[#\n]| -- /.test(line) ? [] : [`${line} --prefix`];
     default:
       return [];
   }

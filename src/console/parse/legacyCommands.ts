@@ -1,5 +1,6 @@
 /** Maps etcdctl's v2 commands and flags, and those since removed from v3, to their current equivalents. */
 import { GLOBAL } from './commandTable.ts';
+import { patternIn } from './keyPatterns.ts';
 import { quoteWord } from './tokenize.ts';
 
 const VALUE_FLAG = /^--?(?:ttl|after-index|(?:swap-)?with-(?:value|index))$/;
@@ -30,6 +31,7 @@ export function replacementCommand([name = '', ...rest]: readonly string[]): str
   const [key = 'KEY', value = 'VALUE'] = operands.map(quoteWord);
   // Without the slash, the prefix /app would include /apple.
   const directory = quoteWord((operands[0] || 'KEY').replace(/\/?$/, '/'));
+  const glob = patternIn(operands[0] ?? '');
   const has = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
   const isUnderstood = (maxOperands: number, ...known: readonly RegExp[]) =>
     operands.length <= maxOperands &&
@@ -37,7 +39,7 @@ export function replacementCommand([name = '', ...rest]: readonly string[]): str
     flags.every((flag) => known.some((pattern) => pattern.test(flag)));
   switch (name) {
     case 'ls':
-      return `get ${operands.length === 0 ? '""' : key} --prefix --keys-only`;
+      return `get ${quotePrefix(glob?.start ?? operands[0] ?? '')} --prefix --keys-only`;
     // These write only if the key is missing, or only if it exists.
     case 'mk':
     case 'update':
@@ -54,6 +56,8 @@ export function replacementCommand([name = '', ...rest]: readonly string[]): str
     case 'rmdir':
       if (has(CONDITION_FLAG)) return 'txn';
       if (!isUnderstood(1, DIRECTORY_FLAG, /^-f$/)) return 'del --help';
+      if (glob !== undefined)
+        return glob.means === 'prefix' && glob.start !== '' ? `del ${quoteWord(glob.start)} --prefix` : 'del --help';
       return name === 'rmdir' || has(DIRECTORY_FLAG) ? `del ${directory} --prefix` : `del ${key}`;
     case 'cluster-health':
       return 'endpoint health --cluster';
@@ -68,6 +72,10 @@ export function replacementCommand([name = '', ...rest]: readonly string[]): str
     default:
       return undefined;
   }
+}
+
+function quotePrefix(prefix: string): string {
+  return prefix === '' ? '""' : quoteWord(prefix);
 }
 
 /** Current equivalents by legacy flag name; '' if there is none. */

@@ -4,6 +4,7 @@ import type { ConsoleTarget } from './consoleTarget.ts';
 import type { Program } from './effects.ts';
 import type { Hint } from './hints.ts';
 import { runProgram } from './interpretEffects.ts';
+import { isNeedless } from './keyGuesses.ts';
 import type { ProgramExit, RunningProgram } from './programIo.ts';
 
 /** A running or finished command, updated in place. The output is bytes: decode it as UTF-8 after the command has exited. */
@@ -50,7 +51,9 @@ export function collectRun(
       output.stderr += data;
     },
     ...(timestampOf === undefined ? {} : { timestampOf }),
-    hint: (hint) => output.hints.push(hint),
+    hint: (hint) => {
+      if (!isNeedless(hint)) output.hints.push(hint);
+    },
     exited: (exit) => {
       output.until = target.now();
       output.exit = exit;

@@ -14,6 +14,7 @@ import {
 } from '../../view/index.ts';
 import { endpointOf, isUnsimulatedPort, memberAt } from './endpointAddress.ts';
 import type { Failure, Hint } from './hints.ts';
+import { checkGuesses, keyExists } from './keyGuesses.ts';
 
 /**
  * The model answers for reads and writes. These requests can fail for reasons of their own, so they get advice only on how to
@@ -85,8 +86,14 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
         ? hint
         : { ...hint, absent: `n${absent}`, lines: hint.lines.map((line) => line.replace(members, 'N')) };
     }
-    case 'nothingFound':
-      return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;
+    case 'nothingFound': {
+      const { range, revision } = hint;
+      return checkGuesses(frame, range.is === 'key' && revision > 0 ? { ...hint, isThereNow: keyExists(frame, range.key) } : hint);
+    }
+    case 'noSuchKey':
+    case 'nothingDeleted':
+    case 'watchedKeys':
+      return checkGuesses(frame, hint);
     default:
       return hint;
   }
@@ -136,9 +143,4 @@ export function settledIndexOf(frame: Frame, { open }: UnknownOutcomeHint): numb
 
 export function withSettledIndex(hint: UnknownOutcomeHint, settledIndex: number | undefined): Hint {
   return { ...hint, open: { ...hint.open, became: settledIndex } };
-}
-
-function keyExists({ changes, initialStore }: Frame, key: string): boolean {
-  const last = changes.get(key)?.at(-1);
-  return last === undefined ? initialStore.values.has(key) : last.value !== undefined;
 }

@@ -96,6 +96,8 @@ const REVEALS: Readonly<Record<Hint['code'], HintReveals>> = {
   noSnapshot: 'nothing',
   noSuchKey: 'nothing',
   nothingFound: 'nothing',
+  nothingDeleted: 'nothing',
+  watchedKeys: 'nothing',
   watchCompacted: 'nothing',
   compacted: 'nothing',
 };

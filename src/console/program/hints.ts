@@ -1,7 +1,7 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { CommandResult, Diagnosis, ProcedureHint, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
+import type { CommandResult, Diagnosis, ProcedureHint, RequestedRange, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
 /**
  * Discriminated by `code`. Run files store a hint's text, but autosave stores this data, so codes and fields keep their spelling.
@@ -172,9 +172,9 @@ export type Hint =
   /** The named snapshot file does not exist or is not a snapshot. */
   | { readonly code: 'noSnapshot' }
   /** Nothing is printed for a key that does not exist. */
-  | { readonly code: 'noSuchKey'; readonly key: string }
+  | ({ readonly code: 'noSuchKey'; readonly key: string } & KeyAdvice)
   /** `get` printed nothing because no key matched. */
-  | {
+  | ({
       readonly code: 'nothingFound';
       readonly range: RequestedRange;
       /** The requested revision; 0 = latest. */
@@ -185,7 +185,11 @@ export type Hint =
       readonly isOwnStore: boolean;
       /** Whether the key exists now; undefined if unknown. */
       readonly isThereNow?: boolean | undefined;
-    }
+    } & KeyAdvice)
+  /** `del` found no key. */
+  | ({ readonly code: 'nothingDeleted'; readonly range: RequestedRange } & KeyAdvice)
+  /** A watch has started, or was refused because its range is empty. */
+  | ({ readonly code: 'watchedKeys'; readonly range: RequestedRange } & KeyAdvice)
   /** The call exceeded its deadline, e.g. without a quorum or with the member down. `timeout` is in µs. */
   | ({
       readonly code: 'deadline';
@@ -268,20 +272,25 @@ export type HostFeature =
   | 'host'
   | 'disk';
 
-/** The requested keys, in terms of the command line. */
-export type RequestedRange =
-  | { readonly is: 'all' }
-  | { readonly is: 'key'; readonly key: string }
-  | { readonly is: 'prefix'; readonly prefix: string }
-  | { readonly is: 'from'; readonly key: string }
-  | { readonly is: 'range'; readonly key: string; readonly end: string }
-  /** A range that ends before it begins. */
-  | { readonly is: 'backwards'; readonly key: string; readonly end: string };
+/** What a `get`, `del` or `watch` probably meant. Earlier releases stored neither field. */
+export interface KeyAdvice {
+  /** Characters of the key that were meant as a pattern, such as `*`. */
+  readonly pattern?: string | undefined;
+  readonly guesses?: readonly KeyGuess[];
+}
+
+/** The same command for other keys. */
+export interface KeyGuess {
+  readonly line: string;
+  readonly range: Extract<RequestedRange, { readonly is: 'key' | 'prefix' | 'range' }>;
+  /** At first, whether the line alone makes it likely. `checkGuesses` then decides by the keys that exist. */
+  readonly isOffered: boolean;
+}
 
 /** Where a hint is shown only once: a variable affects every command, and a loop repeats a flag. */
 export function repetitionScopeOf(hint: Hint): 'session' | 'command' | undefined {
   if (hint.code === 'ignoredFlags') return hint.names.some((name) => name.startsWith('-')) ? 'command' : 'session';
-  if (/^(?:ignoredContainer|newerApi|peerPort|procedure)$/.test(hint.code)) return 'command';
+  if (/^(?:ignoredContainer|newerApi|peerPort|procedure|nothingDeleted|watchedKeys)$/.test(hint.code)) return 'command';
   return hint.code === 'uncheckedTls' || hint.code === 'timeoutVariable' ? 'session' : undefined;
 }
 

@@ -21,6 +21,8 @@ const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'dropped',
   'noSuchKey',
   'nothingFound',
+  'nothingDeleted',
+  'watchedKeys',
 ]);
 
 /** `fault` reads full-width characters as ASCII, so they need no hint if it succeeds. */

@@ -6,6 +6,7 @@ import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/inde
 import { markAbandoned } from '../parse/abandonedLine.ts';
 import { isCommandLine } from '../parse/classifyLine.ts';
 import { type Hint, repetitionScopeOf } from '../program/hints.ts';
+import { isNeedless } from '../program/keyGuesses.ts';
 import type { ProgramExit, Waiting } from '../program/programIo.ts';
 import { addToHistory, expandInHistory, MAX_HISTORY } from './history.ts';
 import type { FinishedCommand, LineBase, RunningCommand, SessionLine, SessionState } from './sessionState.ts';
@@ -109,7 +110,7 @@ export function stepSession(state: SessionState, action: SessionAction): Session
       if (state.running === undefined && action.isBackground !== true) return withoutCommands(state);
       return withoutCommands(addOutput(state, action));
     case 'hint':
-      if ((state.running === undefined && action.isBackground !== true) || isRepeatedHint(state, action.hint))
+      if ((state.running === undefined && action.isBackground !== true) || isOmittedHint(state, action.hint))
         return withoutCommands(state);
       return withoutCommands(
         addLine(
@@ -160,8 +161,9 @@ export function wantsSecret(state: SessionState): boolean {
   return waiting?.for === 'input' && waiting.secret;
 }
 
-/** Whether this hint is shown only once, per session or per command, and is already in the scrollback. */
-export function isRepeatedHint({ lines, nextCommand }: SessionState, hint: Hint): boolean {
+/** Whether this hint has nothing to say, or is shown only once, per session or per command, and is already in the scrollback. */
+export function isOmittedHint({ lines, nextCommand }: SessionState, hint: Hint): boolean {
+  if (isNeedless(hint)) return true;
   const scope = repetitionScopeOf(hint);
   const isSame = (line: SessionLine) => line.kind === 'hint' && JSON.stringify(line.hint) === JSON.stringify(hint);
   return scope !== undefined && lines.some((line) => (scope === 'session' || line.command === nextCommand - 1) && isSame(line));

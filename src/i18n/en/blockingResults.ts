@@ -1,7 +1,7 @@
 /**
  * The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page.
  */
-import type { CommandResult, LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
+import type { CommandResult, LockDeparture, LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
 import type { ClientName, NamePlace, Names } from './clientName.ts';
 import { plural } from './lists.ts';
 
@@ -30,15 +30,19 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
       ];
     }
     case 'watching': {
-      const { clientFault, replayed, revision } = result;
+      const { clientFault, replayed, revision, isRevisionChosen } = result;
+      const keys = describeKeys(result.keys);
       if (clientFault === 'paused') return ['paused', `${subject} is paused, and reads no watch events until it resumes.`];
       if (clientFault === 'isolated') return ['isolated', `${subject} is isolated, so no new events reach its watch.`];
-      if (replayed === 0) return ['watching', `${subject} began to watch for changes from revision ${revision} on.`];
-      return [
-        `${replayed} replayed`,
-        `${subject}’s watch replayed ${plural(replayed, 'past event')}.`,
-        `It started at revision ${revision}, and stays open.`,
-      ];
+      const exclusion = result.keys.is === 'range' ? ` The range excludes ${result.keys.end}.` : '';
+      if (replayed > 0)
+        return [
+          `${replayed} replayed`,
+          `${subject}’s watch of ${keys} replayed ${plural(replayed, 'past event')} from revision ${revision}.`,
+          `It stays open.${exclusion}`,
+        ];
+      if (isRevisionChosen) return ['watching', `${subject} began to watch ${keys}, from revision ${revision}.`, exclusion];
+      return ['watching', `${subject} began to watch ${keys}.`, `It gets changes from revision ${revision} on.${exclusion}`];
     }
     case 'watchBehind':
       return [
@@ -53,6 +57,13 @@ export function describeBlocking(result: BlockingResult, names: Names): Wording 
         `It may have lost events before revision ${result.compactedTo}. Read again, and watch from after that read.`,
       ];
   }
+}
+
+function describeKeys(keys: RequestedRange): string {
+  if (keys.is === 'all') return 'all keys';
+  if (keys.is === 'key') return `the key ${keys.key}`;
+  if (keys.is === 'prefix') return `the prefix ${keys.prefix}`;
+  return keys.is === 'from' ? `all keys from ${keys.key} on` : `the keys from ${keys.key} up to ${keys.end}`;
 }
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): Wording {

@@ -186,7 +186,19 @@ export const consoleHints = {
   online: (command: string) =>
     rich`The members’ data directories are not accessible here. Use the online equivalent: ${propose(command)}`,
   noSnapshot: rich`${propose('etcdctl snapshot save FILE')} writes a file that etcdutl can read here.`,
-  noSuchKey: (key: string) => `Key ${key} does not exist: etcdctl prints nothing and succeeds. To match a prefix, add --prefix.`,
+  noSuchKey: (key: string) => `Key ${key} does not exist: etcdctl prints nothing and succeeds.`,
+  watchedKeys: {
+    key: (key: string) => `This watches only the one key ${key}.`,
+    prefix: (prefix: string) => `This watches the keys that begin with ${prefix}.`,
+    range: (key: string, end: string) =>
+      `Two arguments are a range, not two keys: this watches the keys from ${key} up to ${end}, but not ${end} itself.`,
+  },
+  keyAdvice: {
+    pattern: (syntax: string) => `etcd has no patterns: ${syntax} is ordinary text in a key.`,
+    prefix: (prefix: string, line: RichText) =>
+      prefix === '' ? rich`For all keys, use: ${line}` : rich`For the keys that begin with ${prefix}, use: ${line}`,
+    instead: (lines: RichText) => rich`Try: ${lines}`,
+  },
   /** `revision` 0 means the latest revision. */
   nothingFound: {
     all: (revision: number) => (revision === 0 ? 'The store is empty.' : `At revision ${revision} the store was empty.`),
@@ -202,7 +214,8 @@ export const consoleHints = {
       revision === 0 ? `There is no key from ${key} on.` : `At revision ${revision} there was no key from ${key} on.`,
     range: (key: string, end: string, revision: number) =>
       `${revision === 0 ? 'There is' : `At revision ${revision} there was`} no key from ${key} up to ${end} (exclusive). Two arguments are a range, not two keys.`,
-    backwards: (key: string, end: string) => `The range is empty: ${end} does not sort after ${key}.`,
+    backwards: (key: string, end: string) =>
+      `Two arguments are a range, not two keys. This one is empty, because ${end} does not sort after ${key}.`,
     filtered: 'Matching keys exist, but none is within these revision bounds.',
     ownStore:
       'This serializable read used the member’s local store, which may be stale. Omit --consistency=s for a linearizable read.',

@@ -1,6 +1,6 @@
 /** The wording of each command result: a short label, a statement that can be read aloud, and its details. */
 import { shortHex } from '../../base/index.ts';
-import type { CommandResult, KeyChanges } from '../../view/index.ts';
+import { type CommandResult, type KeyChanges, type RequestedRange, requestedRangeOf } from '../../view/index.ts';
 import { describeBlocking, describeLock } from './blockingResults.ts';
 import type { Names } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
@@ -82,6 +82,12 @@ export function isRefusedChange(result: CommandResult): result is CommandResult 
 /** Whether no key can be in the range, whatever the store holds. */
 export function isEmptyRange(range: CommandResult['range']): boolean {
   return range !== undefined && range.rangeEnd > '\0' && range.rangeEnd <= range.key;
+}
+
+/** The range of a watch that its member has refused because it is empty. */
+export function refusedRangeOf({ error, range }: ResultOfType<'failed'>): Extract<RequestedRange, { is: 'backwards' }> | undefined {
+  const keys = range && error?.endsWith('range is empty') ? requestedRangeOf(range) : undefined;
+  return keys?.is === 'backwards' ? keys : undefined;
 }
 
 function describeOutcome(result: CommandResult, names: Names): ResultWording {
@@ -232,6 +238,13 @@ function describeFailure(result: ResultOfType<'failed'>, member: string, whose?:
     result.typed === undefined
       ? `${whose ?? 'The'} ${RESULT_COMMANDS[request] ?? 'request'}${within}`
       : `${whose ?? ''} “${result.typed}”`.trimStart();
+  const empty = refusedRangeOf(result);
+  if (empty !== undefined)
+    return [
+      'empty range',
+      `${subject} failed: the range from ${empty.key} to ${empty.end} is empty.`,
+      `Two arguments are a range, not two keys. ${EMPTY_RANGE}`,
+    ];
   const failure = `${subject} ${verb}${cause === 'error' ? `: ${error}` : ''}`;
   const unknown = 'Its client cannot know the outcome.';
   switch (effect) {

@@ -198,6 +198,13 @@ export const whyEvents: SentenceTable<EventReason> = {
     `${name(member)} responded with the error “${text}”.`,
     ERROR_CAUSES[code] ?? '',
   ],
+  watchRefused: ({ member, text }, { name }) =>
+    text.endsWith('range is empty')
+      ? [
+          `${name(member)} refused the watch: two arguments are a range, and this one is empty.`,
+          'A range runs from its first key up to the second, so the second must sort after the first.',
+        ]
+      : [`${name(member)} cancelled the watch with the error “${text}”.`],
   watchEvent: ({ member, key, isDelete, revision, index }, { name }) => [
     `${name(member)} sent the watcher a ${isDelete ? 'DELETE' : 'PUT'} event for ${key} at revision ${revision}.`,
     index > 0

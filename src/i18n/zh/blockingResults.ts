@@ -1,5 +1,5 @@
 /** Chinese results of `lock`, `elect` and `watch`. A client may be named 你, so no sentence calls it 它. */
-import type { LockDeparture, LockOwner, LockStatus } from '../../view/index.ts';
+import type { LockDeparture, LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
 import type { BlockingResult } from '../en/blockingResults.ts';
 import type { ClientName, Names } from '../en/clientName.ts';
 import type { ResultWording } from '../en/results.ts';
@@ -24,15 +24,16 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
       return ['监听中', spaced`${ownerName(winner, names.client)}已在${election(name)}中当选。`, observes + NOT_RAFT];
     }
     case 'watching': {
-      const { clientFault, replayed, revision } = result;
+      const { clientFault, replayed, revision, isRevisionChosen } = result;
+      const keys = describeKeys(result.keys);
       if (clientFault === 'paused') return ['已暂停', spaced`${subject}已暂停，恢复之前不会读取 watch 事件。`];
       if (clientFault === 'isolated') return ['已隔离', spaced`${subject}已被隔离，watch 收不到新事件。`];
-      if (replayed === 0) return ['监听中', spaced`${subject}开始监听从 revision ${revision} 起的变更。`];
-      return [
-        `已重放 ${replayed} 个`,
-        spaced`${subject}的 watch 重放了 ${replayed} 个历史事件。`,
-        `起点是 revision ${revision}，之后继续监听。`,
-      ];
+      const exclusion = result.keys.is === 'range' ? `这个范围不包括 ${result.keys.end}。` : '';
+      const chosen = `${spaced`${subject}从 revision ${revision} 开始监听`}${keys}`;
+      if (replayed > 0)
+        return [`已重放 ${replayed} 个`, `${chosen}，重放了 ${replayed} 个历史事件。`, `之后会继续监听。${exclusion}`];
+      if (isRevisionChosen) return ['监听中', `${chosen}。`, exclusion];
+      return ['监听中', `${spaced`${subject}开始监听`}${keys}。`, `从 revision ${revision} 起的变更都会推送过来。${exclusion}`];
     }
     case 'watchBehind':
       return [
@@ -47,6 +48,13 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
         `revision ${result.compactedTo} 之前的事件可能已漏掉。请重新读取，再从该次读取之后开始 watch。`,
       ];
   }
+}
+
+function describeKeys(keys: RequestedRange): string {
+  if (keys.is === 'all') return '所有 key';
+  if (keys.is === 'key') return ` ${keys.key} 这一个 key`;
+  if (keys.is === 'prefix') return `以 ${keys.prefix} 开头的 key`;
+  return keys.is === 'from' ? ` ${keys.key} 及其后的所有 key` : ` ${keys.key} 到 ${keys.end} 之间的 key`;
 }
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): ResultWording {

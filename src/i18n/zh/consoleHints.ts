@@ -155,7 +155,18 @@ export const consoleHints: typeof english = {
   noFolder: (folder) => rich`目录不存在，请先创建：${propose(`mkdir -p ${folder}`)}`,
   online: (command) => rich`这里无法直接访问节点的数据目录，请改用在线命令：${propose(command)}`,
   noSnapshot: rich`先用 ${propose('etcdctl snapshot save FILE')} 保存快照，etcdutl 才有文件可读。`,
-  noSuchKey: (key) => `${key} 这个 key 不存在，此时 etcdctl 没有输出并正常退出。按前缀查询请加 --prefix。`,
+  noSuchKey: (key) => `${key} 这个 key 不存在，此时 etcdctl 没有输出并正常退出。`,
+  watchedKeys: {
+    key: (key) => `这条命令只监听 ${key} 这一个 key。`,
+    prefix: (prefix) => `这条命令监听的是以 ${prefix} 开头的 key。`,
+    range: (key, end) => `两个参数表示一个范围，不是两个 key：这条命令监听从 ${key} 到 ${end} 的 key，但不包括 ${end} 本身。`,
+  },
+  keyAdvice: {
+    pattern: (syntax) => `etcd 不支持通配符和正则表达式，key 里的 ${syntax} 只是普通字符。`,
+    prefix: (prefix, line) =>
+      prefix === '' ? rich`要匹配所有 key，请用：${line}` : rich`要匹配以 ${prefix} 开头的 key，请用：${line}`,
+    instead: (lines) => rich`可以改用：${lines}`,
+  },
   nothingFound: {
     all: (revision) => (revision === 0 ? '存储为空。' : `在 revision ${revision} 时存储为空。`),
     key: (key, revision, existsNow) => {
@@ -168,7 +179,7 @@ export const consoleHints: typeof english = {
     from: (key, revision) => `${revision === 0 ? '' : `在 revision ${revision} 时`}从 ${key} 起没有 key。`,
     range: (key, end, revision) =>
       `${revision === 0 ? '' : `在 revision ${revision} 时`}从 ${key} 到 ${end}（不含 ${end}）没有 key。两个参数表示一个范围，不是两个 key。`,
-    backwards: (key, end) => `范围为空：终点 ${end} 必须排在起点 ${key} 之后。`,
+    backwards: (key, end) => `两个参数表示一个范围，不是两个 key。终点 ${end} 没有排在起点 ${key} 之后，所以这个范围是空的。`,
     filtered: '有匹配的 key，但都不在指定的 revision 范围内。',
     ownStore: '串行化读直接读取节点的本地存储，数据可能是旧的。去掉 --consistency=s 即为线性一致读。',
   },

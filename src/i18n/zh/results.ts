@@ -10,6 +10,7 @@ import {
   RESULT_COMMANDS,
   type ResultOfType,
   type ResultWording,
+  refusedRangeOf,
   staleAnswer,
 } from '../en/results.ts';
 import { describeBlocking, describeLock } from './blockingResults.ts';
@@ -172,6 +173,13 @@ function describeFailure(result: ResultOfType<'failed'>, member: string): Result
   const [short, verb] = FAILURES[cause];
   const within = command === undefined ? '' : `“${command}”的 `;
   const subject = result.typed === undefined ? `${within}${RESULT_COMMANDS[request] ?? ''} 请求` : `“${result.typed}”`;
+  const empty = refusedRangeOf(result);
+  if (empty !== undefined)
+    return [
+      '范围为空',
+      `${subject}失败：从 ${empty.key} 到 ${empty.end} 的范围是空的。`,
+      `两个参数表示一个范围，不是两个 key。${EMPTY_RANGE}`,
+    ];
   const failure = `${subject}${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
   const unknown = '客户端无法知道是否生效。';
   switch (effect) {

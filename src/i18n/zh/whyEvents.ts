@@ -173,6 +173,13 @@ export const whyEvents: SentenceTable<EventReason> = {
       : [`${name(member)} 响应了读请求。`, `Leader 已确认 read index ${index}，${name(member)} 也已应用到这个条目。`];
   },
   errorResponse: ({ member, code, text }, { name }) => [`${name(member)} 返回错误“${text}”。`, ERROR_CAUSES[code] ?? ''],
+  watchRefused: ({ member, text }, { name }) =>
+    text.endsWith('range is empty')
+      ? [
+          `${name(member)} 拒绝了这个 watch：两个参数表示一个范围，而这个范围是空的。`,
+          '第一个参数是起点，第二个是终点（不含），所以终点必须排在起点之后。',
+        ]
+      : [`${name(member)} 取消了这个 watch，原因是“${text}”。`],
   watchEvent: ({ member, key, isDelete, revision, index }, { name }) => [
     `${name(member)} 向 watcher 推送 ${key} 的 ${isDelete ? 'DELETE' : 'PUT'} 事件（revision ${revision}）。`,
     index > 0 ? `它刚应用了条目 ${index}，其中修改了 watch 范围内的 key。` : 'watcher 的进度落后于存储，所以补发它还没收到的变更。',

@@ -67,7 +67,7 @@ export function startConsoleProgram(
     },
     // Hints about an empty result are for the user, so they are dropped when a script captures the output.
     hint: (hint) => {
-      if (!streams.includes('o') || !/^(?:nothingFound|noSuchKey)$/.test(hint.code)) host.io.hint(hint);
+      if (!streams.includes('o') || !/^(?:nothingFound|noSuchKey|nothingDeleted)$/.test(hint.code)) host.io.hint(hint);
     },
     load: (path) => readBytes(fs, cwd, path),
     disk: host.session.diskAt(cwd),

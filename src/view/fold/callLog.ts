@@ -118,6 +118,7 @@ function withWatchResponse(call: BegunCall, response: WatchResponse, at: number)
   const { request, watch } = call;
   const { revision } = response.header;
   if (response.compactRevision > 0) return { ...call, compactedTo: response.compactRevision };
+  if (response.created && response.canceled) return { ...call, refusal: response.cancelReason };
   if (request.type !== 'watch' || response.canceled) return call;
   if (watch === undefined) return { ...call, watch: { at, revision, from: request.startRevision || revision + 1, replays: [] } };
   const count = response.events.filter(({ kv }) => kv.modRevision <= watch.revision).length;

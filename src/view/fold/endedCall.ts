@@ -48,8 +48,9 @@ export function endCall(begun: BegunCall, outcome: Outcome, at: number): EndedCa
   };
 }
 
-function outcomeFacts({ request, compactedTo, isDownloaded }: BegunCall, outcome: Outcome): ResultFacts {
+function outcomeFacts({ request, compactedTo, refusal, isDownloaded }: BegunCall, outcome: Outcome): ResultFacts {
   if (compactedTo !== undefined) return { type: 'watchCompacted', compactedTo };
+  if (refusal !== undefined) return { type: 'failed', cause: 'error', error: errorText(refusal), effect: 'none' };
   if (outcome.type === 'ok') return clusterFacts(request, outcome.response) ?? responseFacts(request, outcome.response);
   return isDownloaded ? { type: 'ok' } : failureFacts(request, outcome);
 }
@@ -124,7 +125,7 @@ function failureFacts(request: ApiRequest, outcome: Exclude<Outcome, { type: 'ok
   if (hasRevision && (error.code === 'compacted' || error.code === 'futureRevision')) return { type: error.code };
   const lease = request.type === 'put' ? request.lease : request.type === 'leaseRevoke' ? request.id : undefined;
   if (error.code === 'leaseNotFound' && lease !== undefined) return { type: 'leaseMissing', lease: formatHex(lease) };
-  const text = stripStatusPrefix(describeApiError(error).text).replace('etcdserver: ', '');
+  const text = errorText(describeApiError(error).text);
   const refusedRead = request.type === 'txn' && isWrite(request) && READ_ERRORS.find((code) => code === error.code);
   return {
     type: 'failed',
@@ -133,6 +134,10 @@ function failureFacts(request: ApiRequest, outcome: Exclude<Outcome, { type: 'ok
     effect: isRefusal(error) ? 'none' : effect,
     ...(refusedRead && { refusedRead }),
   };
+}
+
+function errorText(message: string): string {
+  return stripStatusPrefix(message).replace('etcdserver: ', '');
 }
 
 function causeOf(error: ApiError): 'timeout' | 'connection' | 'error' {

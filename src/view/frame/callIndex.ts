@@ -12,6 +12,8 @@ export interface BegunCall extends Pick<ResultContext, 'call' | 'client' | 'memb
   readonly generation: number;
   /** Set if its member has cancelled a watch because of a compaction. */
   readonly compactedTo?: number;
+  /** The reason, if its member has refused to create a watch. Its client then cancels the call. */
+  readonly refusal?: string;
   /** Its member's applied index when it responded. */
   readonly applied?: number | undefined;
   readonly watch?: WatchStart | undefined;

@@ -97,7 +97,14 @@ export type ResultFacts =
   /** An open watch, whose member is at `revision`. */
   | { readonly type: 'watchBehind'; readonly clusterRevision: number }
   /** An open watch from `revision` on. `replayed` counts the events from before its creation that it has received. */
-  | { readonly type: 'watching'; readonly replayed: number; readonly clientFault: 'paused' | 'isolated' | undefined }
+  | {
+      readonly type: 'watching';
+      readonly keys: RequestedRange;
+      /** Whether `revision` was asked for, and is not simply the next one. */
+      readonly isRevisionChosen: boolean;
+      readonly replayed: number;
+      readonly clientFault: 'paused' | 'isolated' | undefined;
+    }
   | { readonly type: 'watchCompacted'; readonly compactedTo: number }
   /** Some requests of the command have ended, and it goes on. `call` is one that is open, if any. */
   | { readonly type: 'running' }
@@ -117,6 +124,16 @@ export type ResultFacts =
   | { readonly type: 'alarms'; readonly alarms: readonly string[]; readonly isCleared: boolean }
   /** Any other command has succeeded. */
   | { readonly type: 'ok' };
+
+/** The requested keys, in terms of the command line. */
+export type RequestedRange =
+  | { readonly is: 'all' }
+  | { readonly is: 'key'; readonly key: string }
+  | { readonly is: 'prefix'; readonly prefix: string }
+  | { readonly is: 'from'; readonly key: string }
+  | { readonly is: 'range'; readonly key: string; readonly end: string }
+  /** A range that does not end after it begins. */
+  | { readonly is: 'backwards'; readonly key: string; readonly end: string };
 
 /** What one endpoint has answered. */
 export interface EndpointReport {

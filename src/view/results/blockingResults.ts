@@ -7,6 +7,7 @@ import type { CallFrame, Frame } from '../frame/frame.ts';
 import { type LockSession, observedElection } from '../frame/lockContenders.ts';
 import { holderOf, lockStatusOf } from '../selectors/lockStatus.ts';
 import { storeLagOf } from '../selectors/storeLag.ts';
+import { requestedRangeOf } from './requestedRange.ts';
 import { timeOf } from './staleness.ts';
 
 /** The state of the command that a call belongs to. Undefined if the call's own result says all there is. */
@@ -68,12 +69,17 @@ type WatchCall = Pick<CallFrame, 'id' | 'client' | 'member' | 'begunAt'>;
 
 /** The state of an open watch, for the headline; a label shows its latest event instead. Undefined until it is created. */
 export function watchStateOf({ callIndex, faults, time }: Frame, watch: WatchCall): CommandResult | undefined {
-  const start = (callIndex.byCall.get(watch.id) ?? callIndex.log.open.get(watch.id))?.watch;
-  if (start === undefined || start.at > time) return undefined;
+  const ended = callIndex.byCall.get(watch.id);
+  const open = callIndex.log.open.get(watch.id);
+  const start = (ended ?? open)?.watch;
+  const range = open?.request.type === 'watch' ? open.request : ended?.result.range;
+  if (start === undefined || range === undefined || start.at > time) return undefined;
   const replayed = start.replays.reduce((sum, { at, count }) => (at <= time ? sum + count : sum), 0);
   const isPaused = faults.pausedClients.includes(watch.client);
   const clientFault = faults.isolatedClients.includes(watch.client) ? 'isolated' : isPaused ? 'paused' : undefined;
-  return { type: 'watching', revision: start.from, replayed, clientFault, ...watchContext(watch) };
+  const keys = requestedRangeOf(range);
+  const isRevisionChosen = start.from !== start.revision + 1;
+  return { type: 'watching', keys, isRevisionChosen, revision: start.from, replayed, clientFault, ...watchContext(watch) };
 }
 
 function watchContext({ id: call, client, member, begunAt }: WatchCall): Omit<ResultContext, 'revision'> {

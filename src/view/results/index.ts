@@ -1,6 +1,7 @@
 /** The result of each command, which every view renders. */
 
-export type { CommandResult, EndpointReport, KeyChanges } from '../frame/commandResult.ts';
+export type { CommandResult, EndpointReport, KeyChanges, RequestedRange } from '../frame/commandResult.ts';
 export { settledFateOf } from './entryEffects.ts';
+export { requestedRangeOf } from './requestedRange.ts';
 export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';
 export { typedCommandOf } from './typedCommands.ts';

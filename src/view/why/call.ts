@@ -42,6 +42,8 @@ export function explainCall(context: WhyContext, call: number): PartialAnswer | 
     const question = questionOf(events, status.reasons[0]?.type === 'watching' ? 'open' : 'waiting');
     return { question, ...status, ...summarizeWaiting(context, cluster, events, status.reasons) };
   }
+  // The client cancels a watch that its member has refused or ended.
+  if (events.some(isWatchRefusal)) return explainResponse(context, events);
   const question = questionOf(events, isDownloaded(events) ? 'ok' : end.outcome.type);
   const decisive = decisiveEvent(log, end);
   const reasons: DatedReason[] = [reasonOf(log, decisive)];
@@ -62,6 +64,10 @@ export function explainCall(context: WhyContext, call: number): PartialAnswer | 
   }
   const moreRows = trigger?.kind === 'timer' ? [rowOf(log, begin)] : [];
   return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause, moreRows, ...short };
+}
+
+function isWatchRefusal(event: CausalEvent): boolean {
+  return event.kind === 'response' && event.response?.type === 'watch' && event.response.canceled;
 }
 
 function questionOf([begin]: readonly CausalEvent[], state: CallQuestion['state']): CallQuestion {
@@ -129,7 +135,7 @@ export function explainResponse(context: WhyContext, events: readonly CausalEven
   const trigger = causeOf(log, event);
   const txn = trigger?.kind === 'apply' && event.response?.type === 'txn' ? trigger.txn : event.txn;
   const reason = reasonOf(log, event);
-  if (error !== undefined) return { question: questionOf(events, 'error'), reasons: [reason], cause };
+  if (error !== undefined || isWatchRefusal(event)) return { question: questionOf(events, 'error'), reasons: [reason], cause };
   if (txn === undefined || txn.compares.length === 0) {
     const question = questionOf(events, event.response?.type === 'range' ? 'read' : 'ok');
     return { question, reasons: [reason], cause, ...summarizeSuccess(context, events, event) };

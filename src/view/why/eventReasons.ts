@@ -177,6 +177,10 @@ export function responseReason(
 ): UndatedEventReason {
   const { member, response, error } = event;
   if (error !== undefined) return { type: 'errorResponse', member, ...errorFacts(error) };
+  if (response?.type === 'watch' && response.canceled) {
+    const text = response.compactRevision > 0 ? errorFacts({ code: 'compacted' }).text : response.cancelReason;
+    return { type: 'watchRefused', member, text };
+  }
   const events = response?.type === 'watch' ? response.events : [];
   const first = events.find(
     ({ kv }) => kv.modRevision >= revision && (wantedKey === undefined || utf8Decode(kv.key) === wantedKey),

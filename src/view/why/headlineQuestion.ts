@@ -175,6 +175,7 @@ function entry(position: LogPosition | undefined): Choice {
 /** An error that the member sent at once is its own explanation. */
 function outcome(result: CommandResult): Choice {
   const { call } = result;
+  if (result.type === 'failed' && result.request === 'watch' && result.cause === 'error') return { type: 'call', call };
   if (result.type === 'failed') return (result.cause === 'timeout' || result.cause === 'connection') && { type: 'call', call };
   const isWrite =
     result.entry !== undefined && ['put', 'delete', 'compaction', 'leaseGranted', 'leaseRevoked', 'members'].includes(result.type);

@@ -96,6 +96,8 @@ interface EventFacts {
   /** `index`: the entry that was applied, or the read index; 0 for a response from local state. */
   response: { member: number; after: 'apply' | 'readIndex' | 'local'; index: number };
   errorResponse: { member: number; code: ApiErrorCode; text: string };
+  /** The member has refused to create a watch, or has ended it. `text` is etcd's reason. */
+  watchRefused: { member: number; text: string };
   /** The first of `count` events in one message. `index` is 0 if the watch is catching up on earlier revisions. */
   watchEvent: { member: number; key: string; isDelete: boolean; revision: number; count: number; index: number };
   delivery: { member: number };

@@ -25,6 +25,7 @@ const RULES: Readonly<Partial<Record<Reason['type'], AnyRule | CitedTopic>>> = {
   readIndex: 'readIndex',
   readConfirmed: 'readIndex',
   errorResponse: 'etcd',
+  watchRefused: 'etcd',
   watchEvent: 'etcd',
   attemptFailed: 'etcd',
   termFromDisk: 'persist',

@@ -174,6 +174,7 @@ export const CLAIMS: ClaimTable = {
   },
   proposal: ({ member, use }, instant) => decisionClaims(member, use, instant),
   response: ({ member, index }, { after }) => [after(member).applied >= index],
+  watchRefused: ({ text }) => [text !== ''],
   watchEvent({ member, key, isDelete, revision, index }, { before, after }) {
     const { kv } = after(member).server;
     const pair = getKey(kv, key);
