@@ -175,6 +175,7 @@ export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/r
 export { statedNetworkOf } from './selectors/statedNetwork.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';
+export { receivedEvents, watchResponseKind } from './selectors/watchDelivery.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export {

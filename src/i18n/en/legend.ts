@@ -42,7 +42,11 @@ export const legend = {
     tally: row('Quorum dots', 'As many dots as a quorum needs. The filled ones have been counted.'),
     client: row(
       'Client',
-      'A card on a line to its member. A solid arrow is its request, a hollow one the response, a double one a watch event. A broken line: it is cut off, or its member is down.',
+      'A card on a line to its member. A solid arrow is its request, and a hollow one the response. A broken line: it is cut off, or its member is down.',
+    ),
+    watchEvent: row(
+      'Watch event',
+      'A token in the colour of its entry’s term. The card takes that colour when it arrives, and keeps the words.',
     ),
     lease: row(
       'Lease',

@@ -85,6 +85,8 @@ export const stage = {
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
   callState: { open: 'waiting', inProgress: 'in progress', answered: 'reply on its way', ended: 'ended' },
   eventsBehind: (count: number) => `${plural(count, 'event')} behind`,
+  eventCount: (count: number) => plural(count, 'event'),
+  lastOfEvents: (count: number) => `last of ${plural(count, 'event')}`,
   lateEvents: (count: number) => `got ${plural(count, 'late event')}`,
   compareFailed: 'a compare was false',
   inLine: (position: number) => `${position}${['st', 'nd', 'rd'][position - 1] ?? 'th'} in line`,

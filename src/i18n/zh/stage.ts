@@ -71,6 +71,8 @@ export const stage: typeof english = {
   call: (text, name, state) => `${text}，在 ${name}：${state}`,
   callState: { open: '等待中', inProgress: '进行中', answered: '响应返回中', ended: '已结束' },
   eventsBehind: (count) => `落后 ${count} 个事件`,
+  eventCount: (count) => `${count} 个事件`,
+  lastOfEvents: (count) => `一次收到 ${count} 个事件`,
   lateEvents: (count) => `补收 ${count} 个事件`,
   compareFailed: '比较条件不成立',
   inLine: (position) => `排队第 ${position} 位`,

@@ -155,7 +155,7 @@ function keyText(key: Bytes): string {
   return shortKey(readableKey(key));
 }
 
-function valueText(value: Bytes): string {
+export function valueText(value: Bytes): string {
   // A character has at most four bytes.
   return shortValue(utf8Decode(value.slice(0, 4 * (MAX_VALUE_LENGTH + 1))));
 }

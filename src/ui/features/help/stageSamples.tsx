@@ -22,6 +22,7 @@ import {
 import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { LeaseBar } from '../../regions/stage/clients/Card.tsx';
 import { TransitMark } from '../../regions/stage/clients/CardLines.tsx';
+import { EventToken } from '../../regions/stage/clients/EventToken.tsx';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
 import type { LinkEmphasis } from '../../regions/stage/links/linkView.ts';
@@ -170,11 +171,16 @@ export const MEMBER_SAMPLES = {
   tally: <QuorumDots have={2} needed={3} term={TERM} label="" />,
   client: (
     <Drawing>
-      {(['request', 'response', 'event'] as const).map((type, i) => (
-        <g key={type} transform={`translate(${26 * i - 20} 0)`}>
+      {(['request', 'response'] as const).map((type, i) => (
+        <g key={type} transform={`translate(${26 * i - 7} 0)`}>
           <TransitMark type={type} size={15} />
         </g>
       ))}
+    </Drawing>
+  ),
+  watchEvent: (
+    <Drawing>
+      <EventToken token={{ x: -24, y: -11, width: 48, height: 22, text: 'PUT', fontSize: 15 }} term={TERM} />
     </Drawing>
   ),
   lease: (

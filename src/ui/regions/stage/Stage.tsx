@@ -138,7 +138,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       <ClientCardsProvider plan={plan} hasNote={showsMoves}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
           <IslandShading islands={partition.islands} />
-          <ClientLines />
+          <ClientLines plan={plan} />
           <WallGrip walls={partition.walls} />
           <LinkLayer className={styles.links} plan={plan} menus={menus} draft={preview?.gesture.links} topLayer={topLayer} />
           {preview !== undefined && <DraftWalls {...preview} />}

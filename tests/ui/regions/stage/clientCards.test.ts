@@ -4,9 +4,17 @@ import { between, createPrng, pick } from '../../../../src/base/index.ts';
 import { stage as messages } from '../../../../src/i18n/en/stage.ts';
 import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import type { ClientView } from '../../../../src/ui/regions/stage/clients/clientViews.ts';
+import { placeTokens } from '../../../../src/ui/regions/stage/clients/tokenPlace.ts';
 import { chooseLayout } from '../../../../src/ui/regions/stage/geometry/chooseLayout.ts';
 import { layoutStage, linkSegment, memberPairs, withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
-import { centreOf, distanceTo, inside, rectCrossesSegment } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { labelRects } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import {
+  centreOf,
+  distanceTo,
+  inside,
+  rectCrossesSegment,
+  rectsOverlap,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
 import { seedsOf } from '../../../scale.ts';
 import { problemsOf, textOf } from './cardProblems.ts';
 import { upTo } from './partitions.ts';
@@ -48,6 +56,29 @@ test('on a projector, a watch’s card moves aside so that its neighbour keeps t
   ];
   const cards = placeClientCards(views, { layout, ...NO_OBSTACLES }, messages);
   expect(cards.map(({ rows }) => rows[0]?.name)).toEqual(['client 1', 'client 2']);
+});
+
+test('a token has the longest words that cover no member and no card', () => {
+  const layout = withLabels(layoutStage(5, { width: 900, height: 620 }, 56), true);
+  const scene = { layout, ...NO_OBSTACLES };
+  const arrival = { term: 2, forms: ['PUT …/job2=daily', 'PUT'] };
+  const texts = layout.members.map((member) => {
+    const cards = placeClientCards([{ ...WATCH, member: member.ordinal, hasTokens: true, arrival }], scene, messages);
+    const [token] = placeTokens(cards, scene);
+    // A dot passes behind a member's value.
+    if (!token?.text) return token?.text;
+    expect([...cards, ...labelRects(layout, member)].filter((rect) => rectsOverlap(rect, token))).toEqual([]);
+    expect(distanceTo(token, member)).toBeGreaterThan(layout.radius);
+    return token.text;
+  });
+  expect(texts).toContain('PUT');
+  expect(texts).not.toContain(undefined);
+  const [card] = placeClientCards([{ ...WATCH, arrival }], scene, messages);
+  const textOnLine = (length: number) => {
+    const line = [100 + length, 100].map((y) => ({ x: 100, y }));
+    return card && placeTokens([{ ...card, x: 20, y: 100 - card.height, line }], scene)[0]?.text;
+  };
+  expect([40, 10].map(textOnLine)).toEqual(['PUT …/job2=daily', '']);
 });
 
 test('a finished request’s card covers no cut link, and an open one stays', () => {

@@ -83,9 +83,72 @@ test('a watch counts the events that it lacks, and marks them when they arrive',
   for (const line of ['fault isolate 1', 'put a 1', 'put b 1', 'put a 2']) await enter(3, line);
   expect(cardOf(1)).toMatchObject({ result: '2 events behind', isLate: true, isDisconnected: false });
   await enter(3, 'fault heal', 0.5);
-  expect(cardOf(1)).toMatchObject({ result: 'PUT 2', note: 'got 2 late events', transit: { type: 'event' } });
+  expect(cardOf(1)).toMatchObject({ result: 'PUT 2', note: 'got 2 late events', arrival: { term: 1 } });
   await enter(3, 'fault stop 1');
   expect(cardOf(1)).toMatchObject({ result: 'n1 is down', isDisconnected: true });
+});
+
+test('an event travels as a token, rests for a second, and leaves its words on the card', async () => {
+  const { run, type, enter, cardOf } = openCluster();
+  const mark = () => (cardOf(1)?.arrival ? 'arrived' : cardOf(1)?.transit?.type);
+  expect(await type(1, 'watch /cron/ --prefix', 0.2, mark)).toEqual(['request', 'response']);
+  expect(await type(3, 'put /cron/job2 daily', 0.2, mark)).toEqual(['response', 'event', 'arrived']);
+  const arrived = { result: 'PUT …/job2=daily', transit: undefined, arrival: { term: 1, forms: ['PUT …/job2=daily', 'PUT'] } };
+  expect(cardOf(1)).toMatchObject(arrived);
+  expect(cardViews(run, { internals: false })[0]?.arrival?.term).toBe(0);
+  const then = run.live();
+  await enter(3, '', 1);
+  expect(cardOf(1)).toMatchObject({ ...arrived, arrival: undefined });
+  run.seek(then);
+  expect(cardOf(1)).toMatchObject(arrived);
+});
+
+test('a token has the term of its entry, and counts the events of its response', async () => {
+  const { run, enter, cardOf } = openCluster();
+  for (const line of ['put k1 1', `put k2 ${'备'.repeat(40)}`]) await enter(3, line);
+  await enter(3, 'fault stop 3', 4);
+  await enter(1, 'watch k --prefix --rev=1', 0.4);
+  expect(cardOf(1)).toMatchObject({ note: 'last of 2 events', arrival: { term: 1, forms: ['2 events', '×2'] } });
+  expect(cardOf(1)?.result).toMatch(/^PUT …2=备+…$/);
+  await enter(2, 'lease grant 2');
+  await enter(2, `put k3 3 --lease=${run.frame().leases[0]?.id}`);
+  while (cardOf(1)?.result !== 'DELETE …3' && run.live() < 20 * SECOND) await enter(2, '');
+  expect(cardOf(1)?.arrival).toEqual({ term: run.frame().members[0]?.term, forms: ['DELETE …3', 'DELETE', 'DEL'] });
+});
+
+test('a paused client’s events arrive when it resumes', async () => {
+  const { run, enter, cardOf } = openCluster();
+  await enter(1, 'watch a');
+  run.act({ type: 'pauseClient', client: 1 });
+  await enter(3, 'put a 1');
+  expect(cardOf(1)?.arrival).toBeUndefined();
+  await enter(3, '', 2);
+  run.act({ type: 'resumeClient', client: 1 });
+  await enter(3, '');
+  expect(cardOf(1)?.arrival?.forms[0]).toBe('PUT 1');
+});
+
+test('progress notifications and a workload’s events have no token, but a typed put among them has', async () => {
+  const { run, type, enter, cardOf } = openCluster();
+  const mark = () => cardOf(1)?.arrival?.forms[0] ?? cardOf(1)?.transit?.type ?? 'none';
+  for (const line of ['watch -i', 'watch "" --prefix']) await enter(1, line);
+  await enter(3, 'put a 1', 1.2);
+  expect((await type(1, 'progress', 0.1, mark)).filter((each) => each !== 'none' && each !== 'request')).toEqual(['response']);
+  run.act({ type: 'workload', rate: 100, reads: 0, keys: 5 });
+  await enter(3, '', 0.2);
+  expect(await type(3, '', 0.2, mark)).toEqual(['none']);
+  expect((await type(3, 'put a 2', 0.3, mark)).at(-1)).toBe('PUT a=2');
+});
+
+test('the card of a watch that has failed stays until the next action', async () => {
+  const { enter, cardOf } = openCluster();
+  await enter(1, 'watch a');
+  await enter(3, 'fault isolate 1', 15);
+  expect(cardOf(1)).toMatchObject({ state: 'error', result: 'failed', isFinished: false });
+  for (const line of ['put a 1', 'put a 2', 'compaction 3']) await enter(3, line);
+  expect(cardOf(1)).toBeUndefined();
+  await enter(2, 'watch a --rev=1', 6);
+  expect(cardOf(2)?.state).toBe('error');
 });
 
 test('a lease runs down by the leader’s clock, has no number without a leader, and starts again', async () => {

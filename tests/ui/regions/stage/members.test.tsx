@@ -157,7 +157,7 @@ function call(id: number, client: number, request: ApiRequest): Action {
 
 it.each([
   ['/a', '', ['watching', 'PUT gold', 'DELETE']],
-  ['/', prefixEnd('/'), ['watching', 'PUT …a=gold', 'DELETE …a']],
+  ['/', prefixEnd('/'), ['watching', 'PUT /a=gold', 'DELETE /a']],
 ])('shows the latest event of a watch on %s', (key, rangeEnd, results) => {
   const flags = { startRevision: 0, prevKv: false, progressNotify: false, noPut: false, noDelete: false };
   const steps: Steps = [

@@ -4,6 +4,7 @@
  */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { termHue } from '../../../core/theme/termHue.ts';
 import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
@@ -12,9 +13,10 @@ import { MarkOutline } from '../members/MarkOutline.tsx';
 import styles from './Card.module.css';
 import { CARD_PADDING, type CardRow, indentOf } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';
+import { UNTRANSLATED } from './EventToken.tsx';
 
-/** React's types lack this attribute for SVG. */
-const UNTRANSLATED = { translate: 'no' };
+/** The colour behind an event's words reaches this far into the card's padding, px. */
+const ARRIVED_PADDING = CARD_PADDING / 2;
 /** Head and shoulders, in 16 px. */
 const PERSON_PATH = 'M8 1.5a3.2 3.2 0 1 0 .01 0ZM2 15a6 6 0 0 1 12 0Z';
 
@@ -28,6 +30,7 @@ export function Card({ card }: { readonly card: ClientCard }) {
   const size = font.fontSize;
   const topOf = (row: number) => (card.height - rows.length * line) / 2 + row * line;
   const keysRow = rows.findIndex(({ kind }) => kind === 'heading');
+  const eventRows = view.arrival && view.state === 'event' ? rows.filter(({ kind }) => kind === 'result') : [];
   const isMarked = useMention(`client ${view.ordinal}`);
   const open = () => inspect({ type: 'call', call: view.id });
   const button = {
@@ -50,11 +53,22 @@ export function Card({ card }: { readonly card: ClientCard }) {
       data-state={view.state}
       data-has-fault={view.fault && true}
       data-late={view.isLate || undefined}
-      data-event={view.transit?.type === 'event' || undefined}
+      data-event={view.arrival && true}
+      data-hue={view.arrival && termHue(view.arrival.term)}
       {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
     >
       {isMarked && <MarkOutline x={-CARD_PADDING} y={0} width={card.width} height={card.height} rx={7} />}
       <rect className={styles.card} x={-CARD_PADDING} width={round(card.width)} height={card.height} rx={7} />
+      {eventRows[0] !== undefined && (
+        <rect
+          className={styles.arrived}
+          x={-ARRIVED_PADDING}
+          y={round(topOf(rows.indexOf(eventRows[0])))}
+          width={round(card.width - 2 * (CARD_PADDING - ARRIVED_PADDING))}
+          height={eventRows.length * line}
+          rx={round(line / 3)}
+        />
+      )}
       {rows[0]?.name !== undefined && (
         <path d={PERSON_PATH} transform={`translate(0 ${round(topOf(0) + size * 0.08)}) scale(${round(size / 16)})`} />
       )}

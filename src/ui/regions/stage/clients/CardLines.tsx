@@ -5,18 +5,30 @@ import { hasBusyClients, hasPassed } from '../../../../view/index.ts';
 import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import { useNamed } from '../../../core/useMention.ts';
-import { along, type Point, type Segment, segmentsOf } from '../geometry/primitives.ts';
+import { along, type Point, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { lengthOf, linkTransform } from '../links/LinkLine.tsx';
 import styles from './Card.module.css';
+import type { CardScene } from './cardPlace.ts';
 import { type ClientCard, cardKey } from './clientCards.ts';
 import type { Transit } from './clientViews.ts';
+import { EventToken } from './EventToken.tsx';
+import { DOT_SIZE, placeTokens } from './tokenPlace.ts';
+
+interface CardLinesProps {
+  readonly cards: readonly ClientCard[];
+  readonly scene: CardScene;
+  /** Tokens keep clear of these, as well as of the scene and the cards. */
+  readonly taken?: readonly Rect[];
+}
 
 /** They are drawn first, so that they pass behind roles. */
-export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) {
+export function CardLines({ cards, scene, taken }: CardLinesProps) {
   const members = useNamed('member');
   const clients = useNamed('client');
-  return cards.map((card) => {
+  const tokens = placeTokens(cards, scene, taken);
+  return cards.map((card, position) => {
+    const token = tokens[position];
     const { line, view, font } = card;
     if (line === undefined) return undefined;
     const segments = segmentsOf(line);
@@ -31,6 +43,7 @@ export function CardLines({ cards }: { readonly cards: readonly ClientCard[] }) 
       <g key={cardKey(card)} data-client-line={view.member}>
         <path className={styles.line} data-broken={view.isDisconnected} d={pathOf(segments, view.isDisconnected, font.fontSize)} />
         {view.transit && !view.isDisconnected && <MovingMark transit={view.transit} segments={way} size={font.fontSize} />}
+        {token && view.arrival && <EventToken token={token} term={view.arrival.term} />}
       </g>
     );
   });
@@ -63,13 +76,18 @@ function MovingMark({
   readonly size: number;
 }) {
   const element = useRef<SVGGElement>(null);
+  const dot = DOT_SIZE * size;
   const transformAt = (time: number) => markTransform(transit, segments, size, time);
   // A painter for every frame keeps the loop from sleeping, and each move causes a layout.
   const isMoving = useFrame((frame) => !hasBusyClients(frame) && !hasPassed(frame, transit.arrivesAt));
   usePainter((run) => writeAttribute(element.current, 'transform', transformAt(run.playhead())), isMoving ? 'frame' : 'publish');
   return (
     <g ref={element} transform={transformAt(useRun().playhead())}>
-      <TransitMark type={transit.type} size={size} />
+      {transit.type === 'event' ? (
+        <EventToken token={{ x: -dot, y: -dot / 2, width: dot, height: dot, text: '', fontSize: size }} term={transit.term ?? 0} />
+      ) : (
+        <TransitMark type={transit.type} size={size} />
+      )}
     </g>
   );
 }
@@ -92,10 +110,9 @@ export function markTransform(
   return '';
 }
 
-/** An arrowhead whose tip is the origin: solid for a request, hollow for a response, and double for a watch event. */
-export function TransitMark({ type, size }: { readonly type: Transit['type']; readonly size: number }) {
-  const length = round(size * (type === 'event' ? 0.65 : 0.85));
+/** An arrowhead whose tip is the origin: solid for a request, and hollow for a response. */
+export function TransitMark({ type, size }: { readonly type: 'request' | 'response'; readonly size: number }) {
+  const length = round(size * 0.85);
   const half = round(size * 0.45);
-  const head = `l${-length} ${-half}v${2 * half}z`;
-  return <path className={styles.transit} data-transit={type} d={`M0 0${head}${type === 'event' ? `M${-length} 0${head}` : ''}`} />;
+  return <path className={styles.transit} data-transit={type} d={`M0 0l${-length} ${-half}v${2 * half}z`} />;
 }

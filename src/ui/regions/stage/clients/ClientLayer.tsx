@@ -45,8 +45,9 @@ export function useClientCards(): PlacedCards {
   return useContext(CardsContext);
 }
 
-export function ClientLines() {
-  return <CardLines cards={useClientCards().cards} />;
+export function ClientLines({ plan }: { readonly plan: StagePlan }) {
+  const { cards, tally = [], note = [] } = useClientCards();
+  return <CardLines cards={cards} scene={plan} taken={[tally, note].flat()} />;
 }
 
 export function ClientCards() {

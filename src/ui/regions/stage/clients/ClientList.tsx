@@ -20,7 +20,7 @@ export function ClientList({ plan }: { readonly plan: StagePlan }) {
   const font = useListFont();
   const { knownKeys } = useMessages().stage;
   const cards = height > 0 ? listCards(clients, plan, height, font, knownKeys) : sideCards(clients, plan, font, knownKeys);
-  return <Cards clients={clients} cards={cards} width={layout.box.width} />;
+  return <Cards clients={clients} cards={cards} width={layout.box.width} plan={plan} />;
 }
 
 /** px */
@@ -54,16 +54,18 @@ interface CardsProps {
   readonly clients: readonly ListedClient[];
   readonly cards: readonly ClientCard[];
   readonly width: number;
+  /** Without a stage, the cards have no lines. */
+  readonly plan?: StagePlan;
 }
 
-function Cards({ clients, cards, width }: CardsProps) {
+function Cards({ clients, cards, width, plan }: CardsProps) {
   const font = useListFont();
   const { knownKeys, comma } = useMessages().stage;
   const height = Math.max(0, ...cards.map((card) => card.y + card.height + MARGIN));
   return (
     <>
       <svg className={styles.list} width={width} height={height} role="presentation">
-        <CardLines cards={cards} />
+        {plan && <CardLines cards={cards} scene={plan} />}
         {cards.map((card) => (
           <Card key={cardKey(card)} card={card} />
         ))}

@@ -29,7 +29,7 @@ import type { ClientView } from './clientViews.ts';
 export type CardScene = Pick<StagePlan, 'layout' | 'walls' | 'labels'> & Partial<Pick<StagePlan, 'cutLinks' | 'mayMergeCards'>>;
 
 /** A finished request's card is dropped rather than cover a cut link. `rank` counts the earlier clients of its member. */
-type CardOwner = Pick<ClientView, 'member' | 'isFinished'> & { readonly rank?: number };
+type CardOwner = Pick<ClientView, 'member' | 'isFinished' | 'hasTokens'> & { readonly rank?: number };
 
 export interface CardPlace extends Rect {
   /** From its member. */
@@ -39,6 +39,8 @@ export interface CardPlace extends Rect {
 
 /** From a member to its card, em. */
 const DISTANCES = [2.5, 1.8, 4, 6];
+/** A card prefers this distance, or the longer one if tokens rest on its line. */
+const BEST_DISTANCE = { usual: 2.5, withTokens: 4 };
 const DIRECTIONS = Array.from({ length: 24 }, (_, i) => polar(1, i * 15));
 const CANDIDATES = DISTANCES.flatMap((ems) => DIRECTIONS.map((direction) => ({ direction, ems })));
 export const FLAWS = {
@@ -91,6 +93,7 @@ export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: r
   const middle = meanOf(members);
   // Cards are wider than high, so the sides are preferred. A member in the middle has its cards on the right and left in turn.
   const side = Math.abs(owner.x - middle.x) < 2 ? 0.1 * (-1) ** (card.rank ?? 0) : Math.sign(owner.x - middle.x);
+  const bestDistance = card.hasTokens ? BEST_DISTANCE.withTokens : BEST_DISTANCE.usual;
   let best: CardPlace | undefined;
   let least = Number.POSITIVE_INFINITY;
   // Below an island's label, the only room may be right above the member's role.
@@ -103,10 +106,7 @@ export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: r
     const rect = keepInside(rectAround({ x: owner.x + offset.x, y: owner.y + offset.y }, size), box);
     const distance = distanceTo(rect, owner);
     const nearCost =
-      Math.abs((distance - reachOf(layout)) / fontSize - (DISTANCES[0] ?? 0)) / 2 +
-      1 -
-      side * direction[0] +
-      1.5 * Math.abs(direction[1]);
+      Math.abs((distance - reachOf(layout)) / fontSize - bestDistance) / 2 + 1 - side * direction[0] + 1.5 * Math.abs(direction[1]);
     const isInside = side * direction[0] < -0.3 || (members.length > 2 && inside(members, centreOf(rect)));
     if (nearCost >= least || !isFree(rect, owner)) continue;
     const line = lineTo(rect, owner, layout);

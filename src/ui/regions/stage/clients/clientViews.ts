@@ -10,8 +10,9 @@ import {
   type LeaseCountdown,
   leaseCountdownsOf,
   presentOrdinals,
+  receivedEvents,
   resultOf,
-  type WatchResult,
+  watchResponseKind,
   watchResultAt,
 } from '../../../../view/index.ts';
 import { type Run, stopsOf } from '../../../../workers/index.ts';
@@ -20,12 +21,15 @@ import { describeCallState } from '../../../core/format/describeCall.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { type LeaseBar, leaseBars } from './leaseBars.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
+import { type Arrival, describeWatchEvent, isFailureShown, orNewerWatch, tokenForms } from './watchViews.ts';
 
 /** The latest request, response or watch event on a client's line. Times are virtual µs. */
 export interface Transit {
   readonly type: 'request' | 'response' | 'event';
   readonly sentAt: number;
   readonly arrivesAt: number;
+  /** The entry that caused a watch event has this term. */
+  readonly term?: number;
 }
 
 export interface ClientView {
@@ -53,6 +57,9 @@ export interface ClientView {
   /** Its request ended a while ago, and no stop may speak of it, so the card gives way to anything else. */
   readonly isFinished?: boolean;
   readonly transit?: Transit | undefined;
+  /** It is an open watch, whose line should have room for a token's words. */
+  readonly hasTokens?: boolean;
+  readonly arrival?: Arrival | undefined;
   readonly leases?: readonly LeaseBar[];
   /** A shared card stands for this many equal clients, or has a row that counts its member's other clients. */
   readonly count?: number;
@@ -122,9 +129,13 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
   const members = presentOrdinals(frame);
   const callsAt = (member: number) => clientCalls(frame, member, exampleCalls).filter(({ id }) => !isWorkloadCall(id));
   const connected = members.flatMap((member) => {
-    const calls = callsAt(member);
+    // A stop may speak of a named client's latest request.
+    const calls = callsAt(member).map((call) => (named.has(call.client) ? call : orNewerWatch(frame, call)));
     const lasts = (call: CallFrame) =>
-      named.has(call.client) || !hasEnded(frame, call) || leases.some(({ client }) => client === call.client);
+      named.has(call.client) ||
+      !hasEnded(frame, call) ||
+      isFailureShown(frame, call) ||
+      leases.some(({ client }) => client === call.client);
     const latest = calls.find(({ client }) => !named.has(client));
     return calls
       .filter((call) => lasts(call) || (call === latest && !(isPastStops && frame.time >= call.endedAt + CARD_TIME)))
@@ -181,32 +192,50 @@ export function describeRequest(call: CallFrame): string {
 
 const IDLE: ClientView = { member: 0, ordinal: 0, name: '', id: 0, state: 'idle', request: '', result: '' };
 
-/** An open watch shows its latest event, unless it is behind or cannot receive. */
-function callView(frame: Frame, call: CallFrame, { run, messages, disclosure, drawn, isPlaying }: ViewOptions): ClientView {
+function callView(frame: Frame, call: CallFrame, options: ViewOptions): ClientView {
+  const { run, messages, disclosure, drawn, isPlaying } = options;
   const { stage } = messages;
   const { id, watch, state } = call;
   const result = resultOf(frame, id);
   const text = describeCallState(frame, call, messages, !disclosure.outcomes, drawn, isPlaying);
   const view = { ...IDLE, id, state, request: describeRequest(call), result: text, transit: transitOf(frame, call) };
   if (id <= run.exampleCalls && state === 'open') return { ...view, note: stage.example };
-  const event =
-    text === stage.watching && call.partOf === undefined
-      ? watchResultAt(run.recording().watches.get(id) ?? [], frame.time)
-      : undefined;
-  if (event !== undefined) {
-    const note = disclosure.outcomes && watch?.late ? stage.lateEvents(watch.late) : undefined;
-    return { ...view, state: 'event', result: describeWatchEvent(event, call.key), note };
-  }
   const isBehind =
     (state === 'open' && watch?.isBehind) || result?.type === 'watchBehind' || (result && 'stale' in result && result.stale);
   const position = result?.type === 'lock' && result.status.state === 'waiting' ? result.status.position : 0;
-  return {
+  const plain: ClientView = {
     ...view,
     state: isUnsuccessful(result) ? 'error' : state,
     isLate: disclosure.outcomes && Boolean(isBehind),
     note: result?.type === 'txn' && !result.succeeded && !result.isEnqueue ? stage.compareFailed : undefined,
     ...(position > 1 && { result: stage.inLine(position) }),
   };
+  return call.kind === 'watch' && state === 'open' && call.partOf === undefined ? withEvents(plain, frame, call, options) : plain;
+}
+
+/** An open watch shows its latest event, unless it is behind or cannot receive. */
+function withEvents(view: ClientView, frame: Frame, call: CallFrame, { run, messages, disclosure }: ViewOptions): ClientView {
+  const { stage } = messages;
+  const results = run.recording().watches.get(call.id) ?? [];
+  const shownTerm = (term: number) => (disclosure.internals ? term : 0);
+  const received = receivedEvents(frame, call, results);
+  const marked = received && frame.time < received.time + MARK_TIME ? received : undefined;
+  const arrival = marked && { term: shownTerm(marked.term), forms: tokenForms(marked, call.key, messages) };
+
+  const response = watchResponseKind(frame, call, results);
+  // A resting arrowhead would lie under the token.
+  let transit = response.type === 'noEvents' && arrival === undefined ? view.transit : undefined;
+  if (response.type === 'events' && view.transit !== undefined && frame.time < view.transit.arrivesAt)
+    transit = { ...view.transit, type: 'event', term: shownTerm(response.term) };
+
+  const event = view.result === stage.watching ? (marked ?? watchResultAt(results, frame.time)) : undefined;
+  const watching = { ...view, hasTokens: true, transit, arrival };
+  if (event === undefined) return watching;
+  const late = disclosure.outcomes && call.watch?.late ? stage.lateEvents(call.watch.late) : undefined;
+  // The workload's responses differ in size, so a row for that would come and go.
+  const several = event.count > 1 && event.revision === received?.revision ? stage.lastOfEvents(event.count) : undefined;
+  const result = describeWatchEvent(event, call.key);
+  return { ...watching, state: 'event', result, note: late ?? several, isLate: false };
 }
 
 /** A request stays at its member until the response leaves. */
@@ -216,20 +245,12 @@ function transitOf({ time, faults }: Frame, call: CallFrame): Transit | undefine
   if (answer === undefined)
     return state === 'open' && call.phase.type !== 'notConnected' ? { type: 'request', sentAt, arrivesAt } : undefined;
   if (time >= answer.arrivesAt + MARK_TIME || state === 'timeout') return undefined;
-  const isEvent = call.kind === 'watch' && call.watch !== undefined && call.watch.latestChange > 0;
-  return { type: isEvent ? 'event' : 'response', sentAt: answer.sentAt, arrivesAt: answer.arrivesAt };
+  return { type: 'response', sentAt: answer.sentAt, arrivesAt: answer.arrivesAt };
 }
 
-/** A lease or a lock can be gone, although the last response was not an error. */
+/** A lease, a lock or a watch can be gone, although the last response was not an error. */
 function isUnsuccessful(result: CommandResult | undefined): boolean {
   if (result?.type === 'endpoints') return result.typed === 'move-leader' || result.reports.some(({ failure }) => failure);
-  if (result?.type !== 'lock') return result?.type === 'leaseMissing';
+  if (result?.type !== 'lock') return result?.type === 'leaseMissing' || result?.type === 'watchCompacted';
   return result.status.state === 'left' && result.status.departure.cause !== 'released';
-}
-
-/** With etcdctl's names of the types. The part of the key that the request already shows is left out. */
-function describeWatchEvent({ type, key, value }: WatchResult, watched: string): string {
-  const rest = key === watched ? '' : watched !== '' && key.startsWith(watched) ? `…${key.slice(watched.length)}` : key;
-  if (type === 'delete') return `DELETE ${rest}`.trimEnd();
-  return `PUT ${rest === '' ? '' : `${rest}=`}${value || '""'}`;
 }

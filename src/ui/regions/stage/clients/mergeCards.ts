@@ -15,7 +15,7 @@ export function mergeEqual(views: Views, messages: StageMessages, members: reado
   });
 }
 
-/** Keeps the card of each member's latest request, and counts the other clients on it. */
+/** Keeps the card of each member's latest request or of a watch event that has just arrived, and counts the other clients on it. */
 export function mergeAtMembers(views: Views, messages: StageMessages, members: readonly number[]): Views {
   return mergeGroups(
     views,
@@ -38,7 +38,7 @@ function mergeGroups(
     const group = views.filter((other) => other.member === view.member && keyOf(other) === keyOf(view));
     if (group.length === 1 || view.member === 0 || !members.includes(view.member)) return view;
     if (view !== group[0]) return [];
-    const latest = group.reduce((a, b) => (b.id > a.id ? b : a));
+    const latest = group.find(({ arrival }) => arrival) ?? group.reduce((a, b) => (b.id > a.id ? b : a));
     const clients = group.reduce((sum, { count = 1 }) => sum + count, 0);
     return merge(latest, group, clients);
   });

@@ -77,6 +77,7 @@ export const SCENES: Readonly<Record<string, Scene>> = {
     atMs: 2_250,
     showsMoveButtons: true,
   },
+  'watch-event': { screen: 'laptop', script: { 1500: WATCH, 2050: write(1, 3, 'green') }, atMs: 2_150 },
   ring: {
     screen: 'laptop',
     script: {
