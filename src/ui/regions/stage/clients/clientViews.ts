@@ -21,7 +21,7 @@ import { describeCallState } from '../../../core/format/describeCall.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { type LeaseBar, leaseBars } from './leaseBars.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
-import { type Arrival, describeWatchEvent, isFailureShown, orNewerWatch, tokenForms } from './watchViews.ts';
+import { describeWatchEvent, type EventArrival, isFailureShown, orNewerWatch, tokenForms } from './watchViews.ts';
 
 /** The latest request, response or watch event on a client's line. Times are virtual µs. */
 export interface Transit {
@@ -59,7 +59,7 @@ export interface ClientView {
   readonly transit?: Transit | undefined;
   /** It is an open watch, whose line should have room for a token's words. */
   readonly hasTokens?: boolean;
-  readonly arrival?: Arrival | undefined;
+  readonly arrival?: EventArrival | undefined;
   readonly leases?: readonly LeaseBar[];
   /** A shared card stands for this many equal clients, or has a row that counts its member's other clients. */
   readonly count?: number;

@@ -3,7 +3,7 @@ import type { Messages } from '../../../../i18n/index.ts';
 import { type CallFrame, type Frame, resultOf, type WatchResult } from '../../../../view/index.ts';
 
 /** Events have just arrived. Their token rests on the line, and the card has their colour. */
-export interface Arrival {
+export interface EventArrival {
   readonly term: number;
   /** The token's words, from the longest. */
   readonly forms: readonly string[];
