@@ -75,7 +75,7 @@ export type Hint =
   /** A command ran too long and was interrupted. `commands` were queued behind it. Only `etcdscope shell` has this hint. */
   | { readonly code: 'interrupted'; readonly seconds: number; readonly commands: readonly string[] }
   /** Ctrl-C or a change of run discarded these commands, which were waiting for the running one. */
-  /** A branch or a reload could not continue the program that this line had started. */
+  /** A branch, a reload or a file could not continue the program that this line had started. */
   | { readonly code: 'endedByPage'; readonly line: string }
   | { readonly code: 'notRun'; readonly commands: readonly string[] }
   /** A comment such as `// note` was read as arguments. `line` has `#` instead. */

@@ -66,7 +66,7 @@ export const consoleHints = {
     return `${interruption}, and the remaining ${commands} did not run. Append & to run it in the background.`;
   },
   endedByPage: (command: RichText) =>
-    rich`The page has ended this program, because it cannot continue in a new branch or after a reload. Run it again: ${command}`,
+    rich`The page could not resume this program here, so it has ended it. Run it again: ${command}`,
   notRun: (commands: RichText) => rich`Not run: ${commands}`,
   andMore: (count: number) => `and ${count} more`,
   foreignComment: (line: string) => rich`Comments begin with # here: ${propose(line)}`,

@@ -57,7 +57,7 @@ export const consoleHints: typeof english = {
     `该命令运行 ${seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`}（虚拟时间）后被 Ctrl-C 中断${count === 0 ? '。可用 --wait SECONDS 延长等待时间。' : `，其后的 ${count} 条命令未执行。在末尾加 & 可让它在后台运行。`}`,
   shellExited: 'shell 已在此处退出，终端仍可继续使用。',
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。终端仍可继续使用。`,
-  endedByPage: (command) => rich`新建分支或刷新后，这个程序无法继续运行，页面已将它结束。重新运行：${command}`,
+  endedByPage: (command) => rich`页面无法在这里恢复这个程序，已将它结束。重新运行：${command}`,
   notRun: (commands) => rich`未执行：${commands}`,
   andMore: (count) => `另有 ${count} 条`,
   foreignComment: (line) => rich`注释要以 # 开头：${propose(line)}`,

@@ -15,7 +15,7 @@ interface LineBudget {
 
 export type HintFormatter = (hint: Hint, corrections: readonly string[]) => string;
 
-/** The run format's limit on calls per command (`src/runs/`). A command with more is a script, which cannot be resumed. */
+/** The run format's limit on calls per command (`src/runs/`). A file or a link cannot resume a command with more. */
 export const MAX_COMMAND_CALLS = 1_000;
 
 /**

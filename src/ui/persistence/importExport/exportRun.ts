@@ -134,12 +134,14 @@ function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }
   const { client, member, session } = tab;
   const inProgress = commandAt(session, end);
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
-  const resumedCommand = calls.length === 0 || calls.length > MAX_COMMAND_CALLS ? undefined : inProgress;
+  const tooLong = calls.length > MAX_COMMAND_CALLS ? inProgress : undefined;
+  const resumedCommand = calls.length === 0 || tooLong ? undefined : inProgress;
+  const notice = tooLong ? [{ at: until, hint: formatHintText({ code: 'endedByPage', line: tooLong.line }, []) }] : [];
   return {
     client,
     member,
     history: session.history.slice(-MAX_LINES),
-    lines: exportLines(tab, until, resumedCommand?.command, formatHintText),
+    lines: [...exportLines(tab, until, resumedCommand?.command, formatHintText), ...notice],
     ...(resumedCommand === undefined ? {} : { running: { line: resumedCommand.line, calls } }),
   };
 }

@@ -56,12 +56,13 @@ test('in the past it ends at the playhead, with the command that was running', {
   expect(exportToPlayhead(runAt(20, false), SESSIONS, ENGLISH).consoles.tabs[1]?.running?.calls).toEqual([4]);
 });
 
-test('a running script is omitted, because it cannot be resumed', () => {
+test('a command with too many calls is written as ended by the page', () => {
   const calls = Array.from({ length: 1_001 }, (_, i) => i + 1);
   const run = { ...runAt(90, true), journal: () => calls.map((number, order) => entry(10, order, call(number))) };
   const script = { ...tab, session: { ...SESSION, running: { command: 2, line: 'for …', since: 10, waiting: undefined, calls } } };
   const { consoles } = exportToPlayhead(run, { tabs: [script], active: 2, open: true }, ENGLISH);
-  expect(consoles.tabs).toEqual([{ client: 2, member: 2, history: SESSION.history, lines: [] }]);
+  const lines = [{ at: 90, hint: expect.stringMatching(/could not resume.*for …/) }];
+  expect(consoles.tabs).toEqual([{ client: 2, member: 2, history: SESSION.history, lines }]);
 });
 
 test('sessions are restored with their history and the active tab', () => {
