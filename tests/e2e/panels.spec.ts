@@ -10,6 +10,7 @@ import { defaultPut } from '../../src/console/program/defaultRequests.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import {
+  ACTIVE_PANE,
   advanceBy,
   advanceUntilAnswered,
   inPage,
@@ -173,7 +174,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
   await openView(page, 'watches');
 
-  const lines = page.getByRole('log').locator('[data-line]');
+  const lines = page.locator(ACTIVE_PANE).getByRole('log').locator('[data-line]');
   const event = lines.and(page.locator(`[data-revision="${apple}"]`)).first();
   const command = lines.filter({ hasText: 'put fruit apple' });
   const cell = page.locator(`td[data-member="1"][data-index="${index}"]`);

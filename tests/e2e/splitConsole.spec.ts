@@ -5,8 +5,29 @@
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, chooseEndpoint, chooseMenuItem, openFromCatalog, openSideConsoles, whenAutosaving } from './navigation.ts';
+import {
+  advanceBy,
+  advanceUntilAnswered,
+  inPage,
+  leaderOf,
+  openUnseeded,
+  prompt,
+  ready,
+  runLine,
+  SECOND,
+  sessionTab,
+  typeLine,
+} from './helpers.ts';
+import {
+  actionButton,
+  chooseEndpoint,
+  chooseMenuItem,
+  closeConsole,
+  newSessionButton,
+  openFromCatalog,
+  openSideConsoles,
+  whenAutosaving,
+} from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -62,6 +83,51 @@ test('a watch on an isolated member stays beside its writer, catches up after he
     await advanceBy(page, SECOND);
     await expect(page.locator('[data-region="prompt"]')).toHaveAttribute('data-busy');
     await expect(page.getByRole('button', { name: 'Open a second console' })).toHaveCount(0);
+  });
+});
+
+test('a high window opens the console, and a watch that is left stays in view where there is room', async ({ page }) => {
+  const logs = page.getByRole('log');
+  const reload = async () => {
+    await whenAutosaving(page);
+    await page.reload();
+    await ready(page);
+    await expect(prompt(page)).toBeVisible();
+  };
+  await page.setViewportSize({ width: 1920, height: 945 });
+  await openUnseeded(page);
+  await expect(logs).toBeVisible();
+  await reload();
+  await expect(logs).toBeVisible();
+  await expect(prompt(page)).not.toBeFocused();
+
+  await test.step('once closed, it stays closed until a click', async () => {
+    await closeConsole(page);
+    await reload();
+    await expect(logs).toBeHidden();
+    await page.getByText('to type').click();
+    await expect(prompt(page)).toBeFocused();
+  });
+
+  await test.step('a narrow console shows the newest event', async () => {
+    await page.setViewportSize({ width: 760, height: 600 });
+    await advanceUntilAnswered(page);
+    await newSessionButton(page).click();
+    await typeLine(page, 'watch /cron/ --prefix');
+    await advanceBy(page, SECOND / 5);
+    await sessionTab(page, 1).click();
+    await runLine(page, 'put /cron/a 1');
+    await advanceBy(page, SECOND / 5);
+    await expect(page.locator('[data-hidden-output]')).toContainText('PUT /cron/a 1');
+    await expect(logs).toHaveCount(1);
+  });
+
+  await test.step('a wide one splits', async () => {
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await sessionTab(page, 2).click();
+    await sessionTab(page, 1).click();
+    await expect(page.locator('[data-pane="left"] input')).toBeFocused();
+    await expect(page.locator('[data-pane="right"]').getByRole('log')).toContainText('/cron/a');
   });
 });
 

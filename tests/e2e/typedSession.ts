@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
-import { ACTIVE_PANE, advanceBy, advanceUntil, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { ACTIVE_PANE, advanceBy, advanceUntil, inPage, prompt, ready, SECOND, sessionTab, typeLine } from './helpers.ts';
 import { chooseEndpoint, newSessionButton, openConsole } from './navigation.ts';
 
 const MS = 1_000;
@@ -128,7 +128,7 @@ class SessionPlayer {
   async #startInBackground(step: TypedStep): Promise<void> {
     await openConsole(this.#page);
     await newSessionButton(this.#page).click();
-    const tab = this.#page.getByRole('tab', { selected: true }).and(this.#page.locator('[data-client]'));
+    const tab = this.#page.locator(ACTIVE_PANE).getByRole('tab', { selected: true });
     const client = await tab.getAttribute('data-client');
     await this.#chooseEndpoint(step);
     const previousLine = await this.#lastLineNumber();
@@ -216,7 +216,7 @@ class SessionPlayer {
   }
 
   #activateFirstTab(): Promise<void> {
-    return this.#activate(this.#page.locator('[role="tab"][data-client]').first());
+    return this.#activate(sessionTab(this.#page, 1));
   }
 
   #backgroundCommand(name: string) {

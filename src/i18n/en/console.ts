@@ -28,6 +28,11 @@ export const console = {
   panes: { left: 'Left console', right: 'Right console' },
   add: 'New console',
   newOutput: 'new output',
+  /** These follow the name of a hidden console's program. */
+  outcomes: { failed: 'failed', ended: 'ended' },
+  /** Precedes a hidden console's output. */
+  programOf: (client: string, program: string, outcome: string | undefined) =>
+    `${client} · ${program}${outcome === undefined ? '' : ` ${outcome}`}: `,
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Connected to ${member}: change endpoint`,
   endpoints: 'Endpoint of this session',

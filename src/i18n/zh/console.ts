@@ -11,6 +11,8 @@ export const console: typeof english = {
   fillPrompt: (line) => `填入命令行：${line}`,
   empty: '输入 etcdctl 命令，开头的 etcdctl 可以省略。',
   newOutput: '有新输出',
+  outcomes: { failed: '失败', ended: '已终止' },
+  programOf: (client, program, outcome) => `${client} · ${program}${outcome === undefined ? '' : ` ${outcome}`}：`,
   shellReset: 'shell 已重启：之前创建的文件和函数没有保留。',
   startedMember: '已启动单节点 etcd，这里记作 n1',
   split: '拆分终端',

@@ -83,15 +83,16 @@ export function createAppServices(
   const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
   let registry: ConsoleRegistry | undefined;
   const attached = new WeakMap<Run, Sessions>();
-  /** Whether the user has left the console open in each run that has been shown. */
-  const openConsoles = new WeakMap<Run, boolean>();
+  /** Whether the user has left the console open in each run that has been shown. Undefined: they have not chosen. */
+  const openConsoles = new WeakMap<Run, boolean | undefined>();
   function sessions(run: Run): Sessions | undefined {
     const stored = attached.get(run);
     // While a run replays its journal, its consoles have not resumed yet.
     const current = (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? stored;
     if (current === undefined) return undefined;
     const { tabs, active, panes, files } = current;
-    return { tabs, active, open: openConsoles.get(run) ?? stored?.open ?? false, panes, ...(files && { files }) };
+    const open = openConsoles.has(run) ? openConsoles.get(run) : stored?.open;
+    return { tabs, active, open, panes, ...(files && { files }) };
   }
   const recent = createRecent(runs, sessions);
   const sources = { root, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
@@ -161,7 +162,8 @@ export function createAppServices(
     sessions,
     attachSessions: ({ run, sessions }) => {
       if (sessions !== undefined) attached.set(run, sessions);
-      if (sessions?.open && run === runs.getState().run) arrangement.dispatch({ type: 'set', isConsoleOpen: true });
+      if (sessions?.open === undefined || run !== runs.getState().run) return;
+      arrangement.dispatch(sessions.open ? { type: 'set', isConsoleOpen: true } : { type: 'restoreClosedConsole' });
     },
     branches,
     runInNewBranch,

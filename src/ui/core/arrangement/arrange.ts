@@ -29,6 +29,8 @@ export interface Surroundings
   readonly notes: readonly Mark[];
   /** The lesson player or the article's companion has the text column. */
   readonly isInLesson: boolean;
+  /** The console is open unless the user has chosen otherwise. */
+  readonly opensConsole: boolean;
 }
 
 /** The fields of `Opened` hold what is shown: for example, `panels` are those that fit. */
@@ -55,6 +57,8 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly hasData: boolean;
   /** The console has a place of its own, and cannot be collapsed. */
   readonly isConsoleFixed: boolean;
+  /** The console is open only because the window is high. */
+  readonly isConsoleOpenByDefault: boolean;
   readonly desktop: DesktopLayout;
   /** On a phone's first tab, the view that shares the cluster's place. */
   readonly inlineView: Exclude<SubjectRegion, 'stage'> | undefined;
@@ -71,8 +75,9 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const stopParts = requests.findLast((request) => request.stopParts)?.stopParts;
   const simpleParts = requests.findLast((request) => request.simpleParts)?.simpleParts;
   const subject = isEmbedded ? undefined : requests.findLast(({ view, isSubject }) => view && isSubject)?.view;
+  const isConsoleOpenByDefault = surroundings.opensConsole && !state.hasConsoleChoice;
   function apply(hasRoomForTable: boolean): Opened {
-    let opened = state.own;
+    let opened = isConsoleOpenByDefault ? { ...state.own, isConsoleOpen: true } : state.own;
     for (const request of requests) {
       opened = { ...opened, ...(request.closesDetails && closeDetails(opened)), ...request.opens };
       const view = isEmbedded ? undefined : openView(request, opened, { isPhone, hasRoomForTable });
@@ -145,6 +150,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     isFreePlay,
     hasData: (hasChanges && disclosure.outcomes) || subject?.needsData === true,
     isConsoleFixed,
+    isConsoleOpenByDefault,
     desktop,
     inlineView,
     hasInlineLog,

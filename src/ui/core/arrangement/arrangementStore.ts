@@ -17,8 +17,9 @@ import type { SettingsStore } from '../stores/settings.ts';
 import { measureWindow, type WindowSize } from '../theme/windowSize.ts';
 import { isTimeView } from '../views/viewIds.ts';
 import { type Arrangement, arrange, type Surroundings } from './arrange.ts';
+import { hasRoomForOpenConsole } from './consoleDefault.ts';
 import { disclose } from './disclose.ts';
-import { NOTHING_OPENED, type OpenedState } from './opened.ts';
+import { NO_CONSOLE_CHOICE, NOTHING_OPENED, type OpenedState } from './opened.ts';
 import { followRequests, type OpenedAction, reduce, replaceCluster } from './reducer.ts';
 import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
@@ -44,14 +45,19 @@ interface Sources {
 /** The layout's share of the window beside the lesson editor, as in `src/ui/app/layouts/Workspace.module.css`. */
 const SHARE_BESIDE_EDITOR = 0.65;
 
-/** @param openConsoles receives whether the user has opened the console, which is stored with each run */
-export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, boolean>, isEmbedded: boolean): ArrangementStore {
+/** @param openConsoles receives whether the user has opened or closed the console, which is stored with each run */
+export function createArrangement(
+  sources: Sources,
+  openConsoles: WeakMap<Run, boolean | undefined>,
+  isEmbedded: boolean,
+): ArrangementStore {
   const { settings, runs, pageState, branches, overlay, recent, scheduler, sessions } = sources;
   const runId = () => recent.getState().infoOf(runs.getState().run).id;
   const { viewMode: storedView, linkedViewMode: viewMode = storedView, timeView = 'log' } = settings.getState();
   let state: OpenedState = {
     own: { ...NOTHING_OPENED, viewMode, view: viewMode === 'simple' ? 'log' : timeView },
     overrides: {},
+    ...NO_CONSOLE_CHOICE,
     runId: runId(),
   };
   let { run, clusterKey } = runs.getState();
@@ -62,7 +68,7 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
 
   function publish(next: OpenedState): void {
     state = followRequests(next, requests, runId());
-    openConsoles.set(run, state.own.isConsoleOpen);
+    openConsoles.set(run, state.hasConsoleChoice ? state.own.isConsoleOpen : undefined);
     const changed = changedFields(store.getState(), arrange(state, requests, inputs));
     if (Object.keys(changed).length > 0) store.setState(changed);
   }
@@ -72,7 +78,7 @@ export function createArrangement(sources: Sources, openConsoles: WeakMap<Run, b
     const current = runs.getState();
     const now = readInputs(sources, size, isEmbedded);
     if (current.run === run && Object.keys(changedFields(inputs, now)).length === 0) return;
-    const next = current.clusterKey === clusterKey ? state : replaceCluster(state, sessions(current.run)?.open ?? false);
+    const next = current.clusterKey === clusterKey ? state : replaceCluster(state, sessions(current.run)?.open);
     if (current.run !== run) {
       unsubscribe();
       unsubscribe = current.run.subscribe(update);
@@ -130,15 +136,21 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
   const { opened } = sources.overlay.getState();
   const hasComingQuestion = 'projector' in opened && marks.some(({ type, at }) => type === 'question' && at > run.playhead());
   const disclosure = disclose({ activity, isInAssignment, challenge: unrevealed, marks: notes, hasComingQuestion, answered });
+  const { isPresentationMode } = sources.settings.getState();
+  const isProjected = 'projector' in opened;
+  const noteParts = drawsNotes ? partsOfNotes(run) : undefined;
+  const isOwnPicture = activity.type === 'free' && challenge === undefined && noteParts === undefined;
+  const isForAudience = isEmbedded || isPresentationMode || isProjected;
   return {
     isPhone: size.form !== 'desktop',
     height: size.height,
     width: size.width * ('lessonEditor' in opened ? SHARE_BESIDE_EDITOR : 1),
     isEmbedded,
-    isProjected: 'projector' in opened,
+    isProjected,
     disclosure,
     notes,
-    isPresentationMode: sources.settings.getState().isPresentationMode,
+    isPresentationMode,
+    opensConsole: isOwnPicture && !isForAudience && hasRoomForOpenConsole(size),
     text: editedAnnotation !== undefined ? 'editor' : hasTask ? 'task' : undefined,
     // A cluster that loses members keeps its room.
     memberCount: Math.max(run.scenario.members, run.publishedFrame().members.length),
@@ -149,7 +161,7 @@ function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): Re
     rowSubject: activity.type === 'tutorial' && activity.row === tutorialSubject?.row ? tutorialSubject.subject : undefined,
     challenge,
     hasUnsafeSwitch: run.scenario.unsafe !== undefined,
-    noteParts: drawsNotes ? partsOfNotes(run) : undefined,
+    noteParts,
     noteView: hasNotes ? notes.findLast(({ show }) => show !== undefined)?.show : undefined,
   };
 }

@@ -47,9 +47,15 @@ export interface OpenedState {
   readonly own: Opened;
   /** The user's changes during each current request, by its key. */
   readonly overrides: Readonly<Record<string, Partial<Opened>>>;
+  /** The user or the stored run has chosen `own.isConsoleOpen`. Otherwise that is false, and the surroundings decide. */
+  readonly hasConsoleChoice: boolean;
+  /** The user has closed the console outside an activity, which also holds for their next cluster. */
+  readonly prefersClosedConsole: boolean;
   /** The `RunInfo.id` of the run that the selection and the members in `own` refer to. */
   readonly runId: string;
 }
+
+export const NO_CONSOLE_CHOICE = { hasConsoleChoice: false, prefersClosedConsole: false } as const;
 
 export const NO_STORE_CHOICES = { storeMember: 0, revision: undefined, selectedBar: undefined } as const;
 

@@ -16,6 +16,7 @@ import { type Arrangement, isViewShown } from './arrange.ts';
 import {
   closeDetails,
   NEW_CLUSTER,
+  NO_CONSOLE_CHOICE,
   NO_STORE_CHOICES,
   NO_VIEWS,
   type Opened,
@@ -30,6 +31,8 @@ export type OpenedAction =
   | { readonly type: 'chooseView'; readonly viewMode: ViewMode; readonly timeView: TimeView | undefined }
   /** Chooses Simple for the user's own cluster, whatever is on the page. */
   | { readonly type: 'preferSimple' }
+  /** The page has started with a stored run whose console was closed. An activity may still open it. */
+  | { readonly type: 'restoreClosedConsole' }
   | { readonly type: 'showRegion'; readonly region: 'stage' | ViewId }
   /** Shows a view, or returns from it to the log. */
   | { readonly type: 'toggleView'; readonly view: ViewId }
@@ -50,6 +53,7 @@ export function reduce(
   requests: readonly ViewRequest[],
 ): OpenedState {
   if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...chooseSimple(state.own) } };
+  if (action.type === 'restoreClosedConsole') return { ...state, hasConsoleChoice: true, prefersClosedConsole: true };
   // A console that fills its column stays open when a view joins it.
   const keptConsole = shown.desktop.column === 'console' && shown.isConsoleFixed && !shown.isPhone && { isConsoleOpen: true };
   const change = { ...keptConsole, ...changeOf(action, shown) };
@@ -58,7 +62,13 @@ export function reduce(
   // The console is stored with its run, which is then the activity's.
   const { isConsoleOpen = state.own.isConsoleOpen } = change;
   const own = { ...state.own, ...(isolating === -1 && change), isConsoleOpen };
-  return { ...state, own, overrides: { ...state.overrides, ...Object.fromEntries(overridden) } };
+  const choice = action.type === 'closeAll' ? NO_CONSOLE_CHOICE : consoleChoiceOf(change, isolating !== -1);
+  return { ...state, ...choice, own, overrides: { ...state.overrides, ...Object.fromEntries(overridden) } };
+}
+
+function consoleChoiceOf({ isConsoleOpen }: Partial<Opened>, isIsolated: boolean): Partial<OpenedState> {
+  if (isConsoleOpen === undefined) return {};
+  return { hasConsoleChoice: true, ...(!isIsolated && { prefersClosedConsole: !isConsoleOpen }) };
 }
 
 /** Drops the overrides of the requests that have ended, and the choices that refer to another run than the user's. */
@@ -74,14 +84,22 @@ export function followRequests(state: OpenedState, requests: readonly ViewReques
 }
 
 /** A request may outlast a cluster, as a challenge does its attempts. @param isConsoleOpen as stored with the new run */
-export function replaceCluster({ own, overrides, runId }: OpenedState, isConsoleOpen: boolean): OpenedState {
+export function replaceCluster(state: OpenedState, isConsoleOpen: boolean | undefined): OpenedState {
   const lasting = (changes: Partial<Opened>) =>
     Object.fromEntries(Object.entries(changes).filter(([field]) => !(field in NEW_CLUSTER) && field !== 'isConsoleOpen'));
-  const kept = Object.entries(overrides).map(([key, changes]) => [key, lasting(changes)]);
-  return { own: { ...own, isConsoleOpen }, overrides: Object.fromEntries(kept), runId };
+  const kept = Object.entries(state.overrides).map(([key, changes]) => [key, lasting(changes)]);
+  return {
+    ...state,
+    own: { ...state.own, isConsoleOpen: isConsoleOpen ?? false },
+    hasConsoleChoice: isConsoleOpen !== undefined || state.prefersClosedConsole,
+    overrides: Object.fromEntries(kept),
+  };
 }
 
-function changeOf(action: Exclude<OpenedAction, { type: 'preferSimple' }>, shown: Arrangement): Partial<Opened> {
+function changeOf(
+  action: Exclude<OpenedAction, { type: 'preferSimple' | 'restoreClosedConsole' }>,
+  shown: Arrangement,
+): Partial<Opened> {
   switch (action.type) {
     case 'set': {
       const { type: _, ...change } = action;

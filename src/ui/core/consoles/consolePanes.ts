@@ -23,10 +23,15 @@ export function isBlocked({ session: { running } }: Pick<PaneSession, 'session'>
   if (running === undefined) return false;
   if (running.waiting?.for === 'stream') return true;
   // `waiting` is unset in a restored session, and `lock` and `lease keep-alive` also wait for calls and timers.
-  const line = tokenize(running.line, () => '0');
-  if (!line.ok) return false;
+  return endlessCommand(wordsOf(running.line)) !== undefined;
+}
+
+/** The words of a command line, without the optional `etcdctl`. Empty if it is not a simple command. */
+export function wordsOf(text: string): readonly string[] {
+  const line = tokenize(text, () => '0');
+  if (!line.ok) return [];
   const { words } = line.value;
-  return endlessCommand(words[0] === 'etcdctl' ? words.slice(1) : words) !== undefined;
+  return words[0] === 'etcdctl' ? words.slice(1) : words;
 }
 
 /** Whether the session has any command, output or input. */
@@ -65,13 +70,19 @@ export function singlePane(tabs: readonly PaneSession[], shown: number): readonl
   return [{ clients: tabs.map(({ client }) => client), shown }];
 }
 
-/** Shows a session without hiding a blocked one, in a second pane if needed. Undefined: both panes show blocked sessions. */
-export function withRevealed(panes: readonly Pane[], tabs: readonly PaneSession[], client: number): readonly Pane[] | undefined {
+/**
+ * Shows a session without hiding one of `kept`. A single pane is split, in the order of its tabs. Undefined: both panes show such
+ * sessions.
+ */
+export function withRevealed(panes: readonly Pane[], kept: readonly number[], client: number): readonly Pane[] | undefined {
   if (panes.some(({ shown }) => shown === client)) return panes;
-  const free = panes.filter(({ shown }) => !tabs.some((tab) => tab.client === shown && isBlocked(tab)));
+  const free = panes.filter(({ shown }) => !kept.includes(shown));
   const target = free.find(({ clients }) => clients.includes(client)) ?? free[0];
   if (target !== undefined) return withShown(withSession(panes, client, target.shown), client);
-  return panes.length === 1 ? withSecondPane(panes, client) : undefined;
+  const [only, second] = panes;
+  if (only === undefined || second !== undefined) return undefined;
+  const isBefore = only.clients.indexOf(client) < only.clients.indexOf(only.shown);
+  return isBefore ? withSecondPane(withShown(panes, client), only.shown) : withSecondPane(panes, client);
 }
 
 /**

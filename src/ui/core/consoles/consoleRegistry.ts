@@ -7,6 +7,7 @@ import { download } from '../files/downloadFile.ts';
 import { type FaultPrompt, loadFaultCommand } from '../run/faultCommand.ts';
 import { withoutPasswords } from './carriedSessions.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
+import { createProgramsInView } from './programsInView.ts';
 
 export interface ConsoleRegistry {
   /** Always returns the same store for a run. */
@@ -17,12 +18,13 @@ export interface ConsoleRegistry {
   setMessages(messages: Messages, language: Language): void;
 }
 
-interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'offerToLesson' | 'restrictHint'> {
+interface ConsoleRegistryOptions
+  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint'> {
   readonly followKey: (key: string) => void;
   readonly onFaultsInjected?: FaultPrompt['onInjected'];
   readonly wake: () => void;
-  /** Whether the screen is wide enough for two panes. */
-  readonly canSplit: () => boolean;
+  /** Whether the console is large enough to split by itself. */
+  readonly hasRoomToSplit: () => boolean;
   /** Whether commands in a run start a branch even at the live edge. */
   readonly isReadOnly: (run: Run) => boolean;
   /** Starts a branch at the playhead and calls `act` with its run. */
@@ -37,6 +39,7 @@ interface ConsoleRegistryOptions extends Pick<ConsoleOptions, 'isOpen' | 'setOpe
 
 export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMessages: Messages): ConsoleRegistry {
   const consoles = new WeakMap<Run, ConsoleStore>();
+  const programsInView = createProgramsInView(options.hasRoomToSplit);
   let messages = initialMessages;
   let language: Language = 'en';
   function storeFor(run: Run): ConsoleStore {
@@ -44,6 +47,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
     if (store === undefined) {
       const storeOptions: ConsoleOptions = {
         ...options,
+        programsInView,
         helpText: (key) => describeHelp(messages, key),
         shellResetText: () => messages.console.shellReset,
         describeOmitted: (count) => messages.console.omittedLines(count),

@@ -34,10 +34,11 @@ export interface Consoles {
   /** The session whose entered write waits for its side to elect a leader. */
   readonly postponed: { readonly client: number } | undefined;
   shell(client: number): MultilineShell | undefined;
-  /** Adds and activates a session with the same endpoint and in the same pane as the active one. */
+  /** Adds and activates a session with the same endpoint and in the same pane as the active one, unless `activate` moves it. */
   add(): void;
   /** Closes a session and ends its command. The last session cannot be closed. */
   close(client: number): void;
+  /** Shows a session. A program that it would hide, such as a watch, stays in view beside it if there is room. */
   activate(client: number): void;
   setMember(client: number, member: number): void;
   /**
@@ -55,7 +56,7 @@ export interface Consoles {
   moveQueue(client: number): void;
   /** Expands the console with a session on each side of the partition. A command that waits for a reply stays in view. */
   openSides(): void;
-  /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
+  /** Closes the right pane. Its sessions keep running, as tabs of the left one, and their programs do not split it again. */
   unsplit(): void;
   /** Expands or collapses the console. */
   setOpen(open: boolean): void;
@@ -67,8 +68,8 @@ export interface Consoles {
 
 /** The serializable part of the console state. */
 export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'files'> {
-  /** The user has expanded the console. */
-  readonly open: boolean;
+  /** The user has expanded the console. Undefined: they have neither expanded nor collapsed it, so the window decides. */
+  readonly open: boolean | undefined;
   /** Missing in files, links, and records of release 7237d82 and earlier. */
   readonly panes?: readonly Pane[] | undefined;
 }

@@ -13,22 +13,13 @@ import {
   keyOfLine,
   type MemberStart,
   type MultilineShell,
-  memberAt,
   queueAsPaste,
   requeueRunningCommand,
   type ShellOptions,
   wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
-import {
-  BACKUP_FILE,
-  canServe,
-  type Island,
-  type ManualOperation,
-  memberAddHints,
-  modelOf,
-  procedureHint,
-} from '../../../view/index.ts';
+import { BACKUP_FILE, type Island, type ManualOperation, memberAddHints, procedureHint } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
@@ -39,7 +30,6 @@ import {
   initialPanes,
   isBlocked,
   isIdle,
-  isUsed,
   singlePane,
   withoutSession,
   withRevealed,
@@ -49,9 +39,11 @@ import {
 } from './consolePanes.ts';
 import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
 import { initialMembers, memberOfNamedClient } from './namedClients.ts';
+import type { ProgramsInView } from './programsInView.ts';
 import { resumeSessions } from './resumeSessions.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
-import { arrangeSides, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
+import { endpointsOf, exportedMember, isCustomized, otherMember } from './sessionMembers.ts';
+import { arrangeSides, hasSideConsoles, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
@@ -84,8 +76,10 @@ export interface ConsoleOptions {
   readonly isReadOnly?: (run: Run) => boolean;
   /** Advances the lesson if this line is its next action. @returns whether it is */
   readonly offerToLesson?: (line: string) => boolean;
-  /** Whether the screen is wide enough for two panes. If not, only the active session is visible. */
+  /** Whether the console can draw two panes. If not, only the active session is visible. */
   readonly canSplit: () => boolean;
+  /** Shared by a run's branches. Undefined: the console never splits by itself. */
+  readonly programsInView?: ProgramsInView;
   /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
   readonly runInNewBranch: (act: (consoles: Consoles) => void) => void;
   /** The first client number for sessions; lower ones belong to the initial journal. */
@@ -124,9 +118,15 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       if (tab !== undefined && tab.seen !== tab.session.nextLine) change(client, { seen: tab.session.nextLine });
     };
 
-    /** Activates a session unless that would hide a blocked one. A phone has one pane, and switches tabs. */
+    /** The panes that show a session and hide no program that stays in view. Undefined: there are none. */
+    const panesRevealing = (client: number) => {
+      const kept = options.canSplit() ? options.programsInView?.keptClients(get()) : undefined;
+      return withRevealed(get().panes, kept ?? [], client);
+    };
+
+    /** Activates a session unless that would hide a program that stays in view. */
     const reveal = (client: number) => {
-      const panes = options.canSplit() ? withRevealed(get().panes, get().tabs, client) : withShown(get().panes, client);
+      const panes = panesRevealing(client);
       if (panes !== undefined) set({ panes, active: client });
     };
 
@@ -255,7 +255,10 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         options.wake();
       },
       activate: (client) => {
-        set({ active: client, panes: withShown(get().panes, client) });
+        // The panes of a partition's sides keep their own sessions.
+        const isPinned = get().panes.length > 1 && hasSideConsoles(run.drawnFrame(), get());
+        const revealing = isPinned ? undefined : panesRevealing(client);
+        set({ active: client, panes: revealing ?? withShown(get().panes, client) });
         markSeen(client);
       },
       setMember: (client, member) => {
@@ -291,6 +294,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         if (current === undefined) return;
         const other = get().panes.find(({ shown }) => shown !== current.client);
         if (other === undefined) {
+          options.programsInView?.waive([]);
           const second = secondSession(current);
           set({ panes: withSecondPane(get().panes, second.client), active: second.client });
         } else set({ active: other.shown });
@@ -314,6 +318,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         get().setOpen(true);
       },
       unsplit: () => {
+        options.programsInView?.waive(get().tabs);
         const active = get().panes[0]?.shown ?? get().active;
         set({ panes: singlePane(get().tabs, active), active });
       },
@@ -361,34 +366,6 @@ export function onCommandFailure(store: ConsoleStore, client: number, command: n
     const error = session.lines.findLast((line) => line.command === command && isErrorLine(line));
     if (error?.kind === 'stderr') onError(error.text);
   });
-}
-
-/** Whether the session has been used or connected to another member, so that its member must not be changed automatically. */
-function isCustomized(tab: ConsoleTab): boolean {
-  return isUsed(tab) || tab.asked.length > 1;
-}
-
-/**
- * A member other than `taken`, and not on its side: one that can commit if there is one, otherwise one that is running. `preferred`
- * wins a tie.
- */
-function otherMember(run: Run, taken: number, preferred: number | undefined): number {
-  const frame = run.frame();
-  const others = frame.members
-    .filter(({ ordinal, health }) => ordinal !== taken && health === 'up' && !isOnSameSide(frame, ordinal, taken))
-    .sort((a, b) => Number(b.ordinal === preferred) - Number(a.ordinal === preferred));
-  return (others.find((member) => canServe(modelOf(frame), member, 'write') === 'yes') ?? others[0])?.ordinal ?? taken;
-}
-
-/** Returns the member that ETCDCTL_ENDPOINTS names first, which is the one that a request tries first. */
-function exportedMember(run: Run, { session }: ConsoleTab): number | undefined {
-  const names = run.frame().members.map(({ name }) => name);
-  return memberAt(session.env.ETCDCTL_ENDPOINTS?.split(',')[0] ?? '', names) || undefined;
-}
-
-/** A session has exactly one endpoint. */
-function endpointsOf(run: Run, member: number): readonly string[] {
-  return [`${run.frame().members[member - 1]?.name ?? `n${member}`}:2379`];
 }
 
 /** The key of the last line that puts, gets or deletes a single key, if there is one. */

@@ -94,6 +94,11 @@ export function CommandLine({
   const pending = usePendingRequest(tab.client);
   const { diagnoses } = useDisclosure();
 
+  /** A console that is open by default becomes the user's once they type, so that a smaller window does not close it. */
+  const keepOpen = (): void => {
+    if (!open || app.arrangement.getState().isConsoleOpenByDefault) store.getState().setOpen(true);
+  };
+
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return isTouch ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
@@ -120,7 +125,7 @@ export function CommandLine({
           label={messages.console.input(name)}
           above={open && tab.begun !== '' ? pendingLinesId : undefined}
           placeholder={placeholder()}
-          onOpen={() => open || store.getState().setOpen(true)}
+          onOpen={keepOpen}
           suggestsOnTab={open && !editor.isAutomatic && !editor.isListed}
         />
         {!hasNoteRow && noteText}

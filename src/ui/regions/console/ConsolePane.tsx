@@ -1,7 +1,16 @@
 /**
  * The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane.
  */
-import { type KeyboardEvent, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { flushSync } from 'react-dom';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
@@ -93,6 +102,12 @@ export function ConsolePane({ form }: ConsolePaneProps) {
     }
   };
 
+  /** The whole of a closed console stands for its input, except for its other controls. */
+  const onClick = ({ target }: MouseEvent): void => {
+    const isOwn = target instanceof Element && root.current?.contains(target) === true;
+    if (!open && isOwn && target.closest('button, [data-menu]') === null) changePanes(() => consoles.setOpen(true));
+  };
+
   const panes = isTouch ? singlePane(tabs, active) : consoles.panes;
   const isSplit = open && panes.length > 1;
   const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
@@ -123,6 +138,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
       }}
       onBlur={() => setTyping(false)}
       onKeyDown={onKeyDown}
+      onClick={onClick}
     >
       <TouchForm value={isTouch}>
         {txnForm}

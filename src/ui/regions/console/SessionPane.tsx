@@ -10,6 +10,7 @@ import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
 import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
+import { HiddenOutput } from './hidden/HiddenOutput.tsx';
 import { PendingLines } from './output/PendingLines.tsx';
 import { useOutputScroll } from './output/useOutputScroll.ts';
 import { useIsTouchForm } from './prompt/touchForm.ts';
@@ -127,6 +128,7 @@ export function SessionPane({
             />
           </Scrollback>
         )}
+        {open && <HiddenOutput tabs={tabs.filter((other) => other !== tab)} />}
         {open && <SlowPlaybackNotice session={tab.session} />}
         <CommandLine
           inputRef={input}

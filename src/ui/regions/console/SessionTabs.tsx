@@ -1,6 +1,7 @@
-/** The session tabs of one pane, each with its client, its member and an indicator of unread output. */
+/** The session tabs of one pane, each with its client, its member and, if it is hidden, its program and unread output. */
 
 import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { CloseButton } from '../../components/Button.tsx';
 import { useClientName, useMessages } from '../../core/appContext.tsx';
 import { isUsed } from '../../core/consoles/consolePanes.ts';
@@ -9,6 +10,8 @@ import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
+import { latestProgram } from './hidden/latestProgram.ts';
+import { ProgramLabel } from './hidden/ProgramLabel.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import styles from './SessionTabs.module.css';
 
@@ -22,7 +25,8 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
   const hasMenu = isOpen || !isTouch || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
-  const isCrowded = isTouch && shown.length > 1;
+  const hasProgramLabel = shown.some((tab) => tab.client !== active && latestProgram(tab) !== undefined);
+  const isCrowded = hasProgramLabel || (isTouch && shown.length > 1);
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
@@ -35,6 +39,12 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
       if (tab !== undefined) element.scrollLeft += Math.min(tab.left - outer.left, Math.max(0, tab.right - outer.right));
     });
   }, [active, shown.length]);
+  /** The focus follows the tab, which may move to the other pane. */
+  const select = (client: number): void => {
+    const region = strip.current?.closest('[data-region]');
+    flushSync(() => store.getState().activate(client));
+    region?.querySelector<HTMLElement>(`[role="tab"][data-client="${client}"]`)?.focus();
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     if (!isOpen) return;
     const at = tabs.findIndex((tab) => tab.client === active);
@@ -42,8 +52,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
     const next = to === undefined ? undefined : tabs.at(to % tabs.length);
     if (next === undefined) return;
     event.preventDefault();
-    store.getState().activate(next.client);
-    document.getElementById(`${panel}-${next.client}`)?.focus();
+    select(next.client);
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
@@ -80,7 +89,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
               data-client={tab.client}
               data-busy={tab.session.running !== undefined || undefined}
               onClick={(event) => {
-                store.getState().activate(tab.client);
+                select(tab.client);
                 if (event.detail > 0) onPick(); // a pointer click also focuses the input
               }}
               onKeyDown={onKeyDown}
@@ -92,6 +101,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
                   <span className={styles.side}>{isCrowded ? ` ${summary.side}` : messages.onSide(summary.side)}</span>
                 )}
               </span>
+              {!isActive && <ProgramLabel tab={tab} />}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
@@ -149,8 +159,8 @@ function ClientFaults({ client }: { readonly client: number }) {
   const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
   return (
     <>
-      {isPaused && <span className={styles.clientFault}>{clientPaused}</span>}
-      {isIsolated && <span className={styles.clientFault}>{clientIsolated}</span>}
+      {isPaused && <span className={styles.fault}>{clientPaused}</span>}
+      {isIsolated && <span className={styles.fault}>{clientIsolated}</span>}
     </>
   );
 }

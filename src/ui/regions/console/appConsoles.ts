@@ -7,6 +7,7 @@ import { type ConsoleRegistry, createConsoleRegistry } from '../../core/consoles
 import { isReadOnly } from '../../core/stores/activity.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { restrictHint } from './challengeHints.ts';
+import { hasRoomToSplit } from './roomToSplit.ts';
 import { startMember } from './startMember.ts';
 
 /** Creates the registry on first use. */
@@ -19,6 +20,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         onFaultsInjected: app.actions.recordTypedFaults,
         wake: () => scheduler.wake(),
         canSplit: () => !arrangement.getState().isPhone,
+        hasRoomToSplit: () => hasRoomToSplit(app.root),
         isOpen: () => arrangement.getState().isConsoleOpen,
         setOpen: (isOpen) => arrangement.dispatch({ type: 'setConsoleOpen', isOpen }),
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),

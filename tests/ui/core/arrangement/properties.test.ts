@@ -180,6 +180,8 @@ test('entering and leaving an activity restores the arrangement and the stored s
       const storage = { value };
       const page = revisit(run, window, storage);
       act(page, own);
+      // The console's state is set again below, which makes it a choice.
+      if (!isOwn) page.dispatch({ type: 'set', isConsoleOpen: page.shown().isConsoleOpen });
       const before = [page.shown(), storage.value];
       enter(page);
       if (!isOwn) act(page, changes);

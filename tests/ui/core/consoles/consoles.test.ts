@@ -14,6 +14,7 @@ import {
   type Sessions,
 } from '../../../../src/ui/core/consoles/consoles.ts';
 import { initialMembers } from '../../../../src/ui/core/consoles/namedClients.ts';
+import { createProgramsInView } from '../../../../src/ui/core/consoles/programsInView.ts';
 import { memberAtLine } from '../../../../src/ui/core/consoles/sessionLines.ts';
 import { createSceneRun, openInlineRun, put } from '../../inlineRun.ts';
 
@@ -28,6 +29,7 @@ let pendingCalls: PendingCall[];
 let followed: string[];
 let options: ConsoleOptions;
 let canSplit: boolean;
+let hasRoom: boolean;
 let store: ConsoleStore;
 /** Continues the sessions in a new store, as a reload does. */
 let restore: (part?: Partial<Sessions>) => void;
@@ -36,6 +38,7 @@ beforeEach(() => {
   pendingCalls = [];
   followed = [];
   canSplit = true;
+  hasRoom = true;
   const target = (client: number): ConsoleTarget => ({
     now: () => 0,
     request(call, onReply) {
@@ -74,6 +77,7 @@ beforeEach(() => {
     followKey: (key: string) => followed.push(key),
     wake: () => {},
     canSplit: () => canSplit,
+    programsInView: createProgramsInView(() => hasRoom),
     isOpen: () => isOpen,
     setOpen: (open) => {
       isOpen = open;
@@ -321,10 +325,58 @@ describe('panes', () => {
   it('bring a background watch beside an idle session', () => {
     addSecondSession();
     store.getState().add();
-    store.getState().submit(3, 'watch a');
     store.getState().activate(1);
+    store.getState().submit(3, 'watch a');
     store.getState().activateOtherPane();
     expect(layout()).toBe('1 2 | [3]');
+  });
+
+  describe.each([
+    ['a tab', () => store.getState().activate(1), '[1] | 2', '[1] 2'],
+    ['+', () => store.getState().add(), '2 1 | [3]', '[3] 1 2'],
+    ['a quick action', () => store.getState().activateIdle(), '[1] | 2', '[1] 2'],
+    ['a hint’s command', () => store.getState().activateForInput(), '[1] | 2', '[1] 2'],
+  ])('when a watch is left by %s', (_way, leave, split, single) => {
+    beforeEach(() => {
+      store.getState().add();
+      store.getState().submit(2, 'watch a');
+    });
+
+    it('show both, in the order of their tabs', () => {
+      leave();
+      expect(layout()).toBe(split);
+    });
+
+    it('stay single without room', () => {
+      hasRoom = false;
+      leave();
+      expect(layout()).toBe(single);
+    });
+
+    it('stay single once the user has closed the split', () => {
+      store.getState().activate(1);
+      store.getState().unsplit();
+      store.getState().activate(2);
+      leave();
+      expect(layout()).toBe(single);
+    });
+  });
+
+  it('split again for a watch that starts after the user has closed the split', () => {
+    store.getState().submit(1, 'watch a');
+    store.getState().add();
+    store.getState().unsplit();
+    store.getState().activate(2);
+    store.getState().submit(2, 'watch b');
+    store.getState().activate(1);
+    expect(layout()).toBe('[1] | 2');
+  });
+
+  it('open a session in the other pane rather than hide a watch', () => {
+    store.getState().activateOtherPane();
+    store.getState().submit(2, 'watch a');
+    store.getState().add();
+    expect(layout()).toBe('[3] 1 | 2');
   });
 
   it('run other commands in the background while both show a watch', () => {

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { presetNetwork, sitesOf } from '../../../../src/runs/settings/networkPresets.ts';
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { createConsoles } from '../../../../src/ui/core/consoles/consoles.ts';
+import { createProgramsInView } from '../../../../src/ui/core/consoles/programsInView.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { leaderSideOf, minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
@@ -38,7 +39,12 @@ function partitioned(members: number, seed: number, at = 4 * SECOND) {
     helpText: ignore,
     shellResetText: ignore,
   };
-  const store = createConsoles(run, { ...options, canSplit: () => true, firstClient: 1 });
+  const store = createConsoles(run, {
+    ...options,
+    canSplit: () => true,
+    programsInView: createProgramsInView(() => true),
+    firstClient: 1,
+  });
   const active = () => store.getState().tabs.find(({ client }) => client === store.getState().active);
   const enter = (line: string) => store.getState().shell(store.getState().active)?.enter(line);
   return { run, leader, links, play, store, active, enter };

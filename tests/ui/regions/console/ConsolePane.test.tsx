@@ -273,6 +273,50 @@ it('marks unread output on a background tab, but only at live time', { tags: 'lo
   expect(tab()?.textContent).toBe('client 2 at n2');
 });
 
+it('a click on the words of the closed console starts typing', { tags: 'long' }, async () => {
+  await act(async () => page.querySelector('kbd')?.click());
+  expect(document.activeElement).toBe(input());
+  expect(page.querySelector('[role="log"]')).not.toBeNull();
+});
+
+it('the focus follows a tab that an arrow key moves beside a watch', { tags: 'long' }, async () => {
+  const tab = (client: number) => page.querySelector(`[role="tab"][data-client="${client}"]`) ?? page;
+  await act(async () => consoles().add());
+  await act(async () => consoles().activate(1));
+  await enter('watch a');
+  await press('ArrowRight', {}, tab(1));
+  expect(tab(2).closest('[data-pane="right"]')).not.toBeNull();
+  expect(document.activeElement).toBe(tab(2));
+});
+
+it('a hidden watch shows its name, its newest event and its failure', { tags: 'long' }, async () => {
+  const label = () => textsOf('[role="tab"][data-client="1"]')[0]?.replace(ENGLISH.console.newOutput, '').trim();
+  const hiddenOutput = () => textsOf('[aria-live] samp');
+  await enter('watch /cron/ --prefix');
+  await advanceBy(200_000);
+  await act(async () => {
+    consoles().activateOtherPane();
+    consoles().unsplit();
+    consoles().activate(2);
+  });
+  expect([label(), hiddenOutput()]).toEqual(['client 1 at n1 watch', []]);
+  await enter('put /cron/a 1', 'put /cron/b 2');
+  await advanceBy(500_000);
+  expect(hiddenOutput()).toEqual(['PUT /cron/b 2']);
+
+  const beforeFailure = run.live();
+  const links = [2, 3, 4, 5].flatMap((other): [number, number][] => [
+    [1, other],
+    [other, 1],
+  ]);
+  await act(async () => void run.act({ type: 'cut', cause: 'test', links }));
+  await advanceBy(9_000_000);
+  expect(label()).toMatch(/ watch failed$/);
+  expect(hiddenOutput()).toEqual([expect.stringContaining('Error')]);
+  await act(async () => run.seek(beforeFailure));
+  expect([label(), hiddenOutput()]).toEqual([expect.stringMatching(/ watch$/), []]);
+});
+
 it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await type('ge');
