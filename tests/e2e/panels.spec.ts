@@ -229,7 +229,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     for (let up = 0; up < 6; up++) await page.keyboard.press('ArrowUp');
     await expectHighlighted(1);
     await page.keyboard.press('Enter');
-    await page.getByRole('log').blur();
+    await page.locator(ACTIVE_PANE).getByRole('log').blur();
     await expectHighlighted(1);
     await pressShortcut(page, 'Escape');
     await expect(page.locator('td[data-related], [data-region="store"] [data-highlighted]')).toHaveCount(0);

@@ -11,7 +11,7 @@ import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { latestProgram } from './hidden/latestProgram.ts';
-import { ProgramLabel } from './hidden/ProgramLabel.tsx';
+import { ProgramLabel } from './ProgramLabel.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import styles from './SessionTabs.module.css';
 

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadLesson } from '../../../../src/lessons/index.ts';
 import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
-import { NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
+import { NO_CONSOLE_CHOICE, NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
 import { followRequests, type OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
 import { PANELS, STORE_DETAILS, VIEWS, type ViewId } from '../../../../src/ui/core/views/viewIds.ts';
 import { scaled } from '../../../scale.ts';
@@ -31,9 +31,18 @@ test('a console that fills its column stays open when a view joins it', async ()
 
 test('the selection ends with the user’s run, but outlasts an activity', () => {
   const own = { ...NOTHING_OPENED, selected: { type: 'member', member: 2 }, panelMember: 2 } as const;
-  const inLesson = followRequests({ own, overrides: {}, runId: 'mine' }, [{ key: 'stop', isolates: true }], 'lesson');
+  const inLesson = followRequests(
+    { own, ...NO_CONSOLE_CHOICE, overrides: {}, runId: 'mine' },
+    [{ key: 'stop', isolates: true }],
+    'lesson',
+  );
   expect(followRequests(inLesson, [], 'mine').own).toEqual(own);
-  expect(followRequests(inLesson, [], 'other')).toEqual({ own: NOTHING_OPENED, overrides: {}, runId: 'other' });
+  expect(followRequests(inLesson, [], 'other')).toEqual({
+    own: NOTHING_OPENED,
+    ...NO_CONSOLE_CHOICE,
+    overrides: {},
+    runId: 'other',
+  });
 });
 
 test('the console and the views never open or close each other', () => {

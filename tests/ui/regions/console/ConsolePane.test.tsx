@@ -309,7 +309,7 @@ it('a hidden watch shows its name, its newest event and its failure', { tags: 'l
     [1, other],
     [other, 1],
   ]);
-  await act(async () => void run.act({ type: 'cut', cause: 'test', links }));
+  await act(async () => void run.act({ type: 'cut', cause: 'wall:1', links }));
   await advanceBy(9_000_000);
   expect(label()).toMatch(/ watch failed$/);
   expect(hiddenOutput()).toEqual([expect.stringContaining('Error')]);

@@ -4,7 +4,7 @@ import { isBlocked, wordsOf } from '../../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { unreadError } from '../../../core/consoles/sessionLines.ts';
 
-export interface Program {
+export interface SessionProgram {
   /** Such as `watch` or `lease keep-alive`. */
   readonly name: string;
   /** Virtual µs. */
@@ -17,7 +17,7 @@ export interface Program {
  * The program that blocks the session, or that has ended unexpectedly since the last entered line. A command that exits by itself,
  * such as a put, counts only until the user has seen its error.
  */
-export function latestProgram(tab: ConsoleTab): Program | undefined {
+export function latestProgram(tab: ConsoleTab): SessionProgram | undefined {
   const { running, finished, lines } = tab.session;
   if (running !== undefined)
     return isBlocked(tab) ? { name: nameOf(running.line), since: running.since, end: undefined } : undefined;
@@ -34,7 +34,7 @@ export function latestProgram(tab: ConsoleTab): Program | undefined {
 
 export interface UnreadOutput {
   readonly client: number;
-  readonly program: Program;
+  readonly program: SessionProgram;
   /** On one line. */
   readonly text: string;
   /** Virtual µs. */

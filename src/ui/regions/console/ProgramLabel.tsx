@@ -1,17 +1,17 @@
 /** On the tab of a hidden session: the name of its program at the playhead, and a word if that has ended unexpectedly. */
 import { useMemo } from 'react';
-import { useMessages } from '../../../core/appContext.tsx';
-import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
-import { usePublishedFrame, useRun } from '../../../core/hooks.ts';
-import styles from '../SessionTabs.module.css';
-import { latestProgram, type Program } from './latestProgram.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import type { ConsoleTab } from '../../core/consoles/consoles.ts';
+import { usePublishedFrame, useRun } from '../../core/hooks.ts';
+import { latestProgram, type SessionProgram } from './hidden/latestProgram.ts';
+import styles from './SessionTabs.module.css';
 
 export function ProgramLabel({ tab }: { readonly tab: ConsoleTab }) {
   const program = useMemo(() => latestProgram(tab), [tab]);
   return program && <Label program={program} />;
 }
 
-function Label({ program: { name, since, end } }: { readonly program: Program }) {
+function Label({ program: { name, since, end } }: { readonly program: SessionProgram }) {
   const { outcomes } = useMessages().console;
   const run = useRun();
   const state = usePublishedFrame((frame) => {
