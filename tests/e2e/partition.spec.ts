@@ -11,6 +11,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import {
+  ACTIVE_PANE,
   advanceBy,
   advanceUntil,
   advanceUntilAnswered,
@@ -137,14 +138,16 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
     await chooseEndpoint(page, `n${follower}`);
     expect(await runLine(page, 'get color --consistency=s')).toEqual(['color', 'green']);
     await sessionTab(page, 3).click();
-    await expect(page.getByRole('log')).toContainText('watch color');
+    await expect(page.locator(ACTIVE_PANE).getByRole('log')).toContainText('watch color');
     expect(await stdout(page)).toEqual([]);
   });
 
   await test.step("the minority's put times out with etcdctl's message", async () => {
     await advanceUntilAnswered(page, 6 * SECOND);
     await sessionTab(page, 1).click();
-    await expect(page.getByRole('log').locator('[data-kind="stderr"]').last()).toHaveText('Error: context deadline exceeded');
+    await expect(page.locator(ACTIVE_PANE).getByRole('log').locator('[data-kind="stderr"]').last()).toHaveText(
+      'Error: context deadline exceeded',
+    );
     expect(await stdout(page)).toEqual([]);
     await expect(logCell(page, leader, stale)).toHaveAttribute('data-term', String(term));
   });

@@ -154,7 +154,10 @@ class SessionPlayer {
     await prompt(this.#page).press(closeStdin === true ? 'Control+d' : 'Control+c');
     await this.#advanceUntilDone();
     await this.#record(step, previousLine, failing);
-    await this.#page.getByRole('button', { name: /^Close / }).click();
+    await this.#page
+      .locator(ACTIVE_PANE)
+      .getByRole('button', { name: /^Close / })
+      .click();
     await this.#activateFirstTab();
   }
 
