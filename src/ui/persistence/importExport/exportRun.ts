@@ -136,7 +136,9 @@ function exportTab(tab: ConsoleTab, { end, until, calls: known, formatHintText }
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
   const tooLong = calls.length > MAX_COMMAND_CALLS ? inProgress : undefined;
   const resumedCommand = calls.length === 0 || tooLong ? undefined : inProgress;
-  const notice = tooLong ? [{ at: until, hint: formatHintText({ code: 'endedByPage', line: tooLong.line }, []) }] : [];
+  const notice = tooLong
+    ? [{ at: Math.min(end, until), hint: formatHintText({ code: 'endedByPage', line: tooLong.line }, []) }]
+    : [];
   return {
     client,
     member,
