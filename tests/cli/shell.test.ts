@@ -34,7 +34,7 @@ test('one object for each complete input; Ctrl-C after two virtual seconds', () 
     { line: 'for i in 1 2; do\n  put k$i $i\ndone', stdout: 'OK\nOK\n', stderr: '', hints: [], exit: 0 },
     { line: 'get k3', stdout: '', stderr: '', hints: [expect.stringMatching(/k3/)], exit: 0 },
     { line: '--endpoints=n3:2379 get k1', stdout: 'k1\n1\n', stderr: '', hints: [], exit: 0 },
-    { line: 'watch k', stdout: '', stderr: '', hints: [], exit: 130 },
+    { line: 'watch k', stdout: '', stderr: '', hints: [expect.stringMatching(/watch k --prefix/)], exit: 130 },
   ]);
   expect(code).toBe(130);
 });

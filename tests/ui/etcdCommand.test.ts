@@ -72,6 +72,15 @@ test('etcd keeps an unused console, and the split', async () => {
   expect(consolesOf(app).getState()).toMatchObject({ panes, tabs: [{ client: 1 }, { client: 2 }] });
 });
 
+test('the server log stays open until the first request', async () => {
+  const { app, enter } = openPage();
+  await enter('nohup ./etcd &');
+  await enter('ls');
+  expect(app.arrangement.getState().panels).toEqual(['memberLog']);
+  await enter('put a 1');
+  expect(app.arrangement.getState().panels).toEqual([]);
+});
+
 test('nohup.out has the start-up log, in the folder of the article and for the rest of a paste', async () => {
   const { app, enter } = openPage();
   await enter('tar zxf etcd-v3.5.15-linux-amd64.tar.gz\nln -s etcd-v3.5.15-linux-amd64 etcd\ncd etcd');

@@ -102,7 +102,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'watchResumes':
       return '客户端自动重连。若还没收到事件，就从创建 watch 时的 revision 开始。';
     case 'watchNeedsLeader':
-      return `连续三个${term('选举超时', '选举倒计时')}无 Leader，要求 Leader 的 watch（如 etcdctl 的）即被取消。`;
+      return `节点连续 3 个${term('选举超时', '选举倒计时')}都没有 Leader 时，会取消 etcdctl 的 watch。`;
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':

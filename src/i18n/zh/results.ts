@@ -82,7 +82,7 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
         return ['准备中', spaced`${names.client(result.client)}已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
       return [`TTL ${result.ttl} 秒`, `已创建 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
     case 'leaseRenewed':
-      return [`已续约 ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
+      return [`已续约，TTL ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
     case 'leaseRemaining':
       if (result.ttl < 0)
         return [

@@ -3,6 +3,7 @@ import { wantsInput } from '../../../console/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
+import { useArrangement } from '../../core/hooks.ts';
 import styles from './CommandLine.module.css';
 
 interface LineButtonsProps {
@@ -19,6 +20,8 @@ interface LineButtonsProps {
 export function LineButtons({ tab, store, open, atLive, replacement, onDone }: LineButtonsProps) {
   const messages = useMessages().console;
   const { runs } = useApp();
+  // Such a console has not had the focus yet, so keys go to the page's shortcuts.
+  const isOpenByDefault = useArrangement((shown) => shown.isConsoleOpenByDefault);
   const shell = store.getState().shell(tab.client);
   const button = (text: string, act: () => void, label?: string) => (
     <Button
@@ -50,7 +53,7 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
     );
   if (replacement !== undefined)
     return button(messages.connectTo(replacement.name), () => store.getState().setMember(tab.client, replacement.member));
-  return open ? undefined : (
+  return open && !isOpenByDefault ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
       <kbd translate="no">/</kbd> {messages.toType}
     </span>

@@ -59,8 +59,20 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     sessions: { ...sessions, tabs: sessions.tabs.map((tab) => (tab.client === client ? resume(tab) : tab)) },
     toast: (messages) => messages.console.startedMember,
   });
-  if (arrangement.getState().subject === undefined) arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
+  if (arrangement.getState().subject === undefined) showStartupLog(app, run);
   run.play();
+}
+
+/** The server log stays until the user's first request or fault, whose effect and output then need its room. */
+function showStartupLog({ arrangement, runs }: AppServices, run: Run): void {
+  arrangement.dispatch({ type: 'set', panels: ['memberLog'] });
+  const unsubscribe = run.subscribe(() => {
+    if (!run.state().hasUserAction) return;
+    unsubscribe();
+    const { panels, subject } = arrangement.getState();
+    if (runs.getState().run !== run || subject !== undefined) return;
+    arrangement.dispatch({ type: 'set', panels: panels.filter((panel) => panel !== 'memberLog') });
+  });
 }
 
 /** What the member has logged when the run opens, as etcd writes it. The file does not grow afterwards. */
