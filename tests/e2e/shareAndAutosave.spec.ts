@@ -315,7 +315,7 @@ test('planned actions happen exactly once across reloads, and a playing run keep
   expect(live).toBeGreaterThan(7_700_000);
 });
 
-test('after a reload, an unanswered write keeps waiting and a script is interrupted', async ({ page }) => {
+test('after a reload, an unanswered write keeps waiting and a script is reported as ended', async ({ page }) => {
   await openUnseeded(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'for i in 1 2 3; do etcdctl put a $i; sleep 2; done');
@@ -342,7 +342,7 @@ test('after a reload, an unanswered write keeps waiting and a script is interrup
   await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
   await page.getByRole('tab').first().click();
   await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
-  expect((await consoleLines(page)).filter(({ kind }) => kind === 'exit')).toHaveLength(1);
+  expect((await consoleLines(page)).at(-1)).toEqual({ kind: 'hint', text: expect.stringContaining('could not resume') });
 });
 
 // a11y.spec.ts opens the English dialog.
