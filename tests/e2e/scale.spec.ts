@@ -5,12 +5,13 @@
  * @covers src/ui/app/layouts/desktop
  * @covers scripts/build/pxToRem.ts
  */
+import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { setDefaultFontSize } from './defaultFont.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, inPage, openPage, ready, runLine, SECOND, setInitialSettings, stageMember } from './helpers.ts';
 import { builtInLesson, continueLessonAt } from './lessonFixtures.ts';
-import { dragDivider, memberMenu, openConsole, openTutorial, timeline } from './navigation.ts';
+import { dragDivider, memberMenu, openConsole, openShare, openTutorial, timeline } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const DESKTOP = { width: 1920, height: 945 };
@@ -93,6 +94,26 @@ test('a stored divider and an embed keep their sizes', async ({ page }) => {
   await ready(page);
   await expect.poll(() => smallestText(region(page, 'log'))).toBe(12);
   await setDefaultFontSize(page, 16);
+});
+
+test('an exported image is the same in every window', async ({ page }) => {
+  await openPage(page, { seed: 7 });
+  await advanceBy(page, 2 * SECOND);
+  async function exportIn(size: typeof DESKTOP): Promise<string> {
+    await page.setViewportSize(size);
+    await openShare(page);
+    await page.getByRole('button', { name: 'Export image' }).click();
+    await page.getByRole('radio', { name: 'Whole view' }).check();
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save as SVG' }).click(),
+    ]);
+    while (await page.getByRole('dialog').count()) await page.keyboard.press('Escape');
+    const svg = await readFile(await download.path(), 'utf8');
+    // The fonts are embedded.
+    return svg.replace(/<style>.*<\/style>/s, '');
+  }
+  expect(await exportIn(MONITOR)).toBe(await exportIn({ width: 1366, height: 657 }));
 });
 
 test('in a large window, a sentence stands with its buttons, and the log that it speaks of is large', async ({ page }) => {
