@@ -82,7 +82,7 @@ export function checkOwnBox(texts: ReadonlyMap<string, string>): Violation[] {
 }
 
 /** Keeps the line breaks, so that line numbers stay valid. */
-function blankComments(text: string): string {
+export function blankComments(text: string): string {
   return text.replace(/(?<=^|[\s{(])(?:\/\*[\s\S]*?\*\/|\/\/ .*)/g, (comment) => comment.replace(/./g, ''));
 }
 

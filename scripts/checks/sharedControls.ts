@@ -3,6 +3,7 @@
  * base.css. A dialog is a `Dialog`, whose buttons are in `DialogActions` with the primary one last. A ✕ is a `CloseButton`, and
  * follows Maximize.
  */
+import { blankComments } from './ownBox.ts';
 import { isNode, type Node, textOf } from './syntaxTree.ts';
 import type { Violation } from './violation.ts';
 
@@ -36,7 +37,7 @@ const LOOK = /(?<![\w-])(?:appearance|background|border|color|font|height|min-he
 
 export function findRestyledControls(file: string, text: string): Violation[] {
   if (!file.startsWith('src/ui/') || isExempt('nativeLook', file)) return [];
-  const code = text.replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/./g, ''));
+  const code = blankComments(text);
   // Each selector, with its declarations up to the next brace.
   return [...code.matchAll(/([^\s{};][^{};]*)\{(?=([^{}]*))/g)].flatMap(({ 1: selector = '', 2: declarations = '', index }) => {
     const isRestyled =

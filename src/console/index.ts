@@ -70,7 +70,7 @@ export { isLogOrProgressLine } from './program/recognizeLogLines.ts';
 export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts';
 export { type CommandOptions, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
 export { hintForContainer, inContainer } from './session/container.ts';
-export { endRunningCommand, linesOfRunningJobs } from './session/endedByPage.ts';
+export { discardQueue, endedLineOf, endRunningCommand, linesOfRunningJobs } from './session/endedByPage.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
 export { queueAsPaste, queuedCommands, queueWithoutPasswords, waitingCommands } from './session/queuedCommands.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';

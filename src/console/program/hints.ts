@@ -74,9 +74,9 @@ export type Hint =
   | { readonly code: 'leftOut'; readonly count: number; readonly commands?: readonly string[] }
   /** A command ran too long and was interrupted. `commands` were queued behind it. Only `etcdscope shell` has this hint. */
   | { readonly code: 'interrupted'; readonly seconds: number; readonly commands: readonly string[] }
-  /** Ctrl-C or a change of run discarded these commands, which were waiting for the running one. */
   /** A branch, a reload or a file could not continue the program that this line had started. */
   | { readonly code: 'endedByPage'; readonly line: string }
+  /** Ctrl-C or a change of run discarded these commands, which were waiting for the running one. */
   | { readonly code: 'notRun'; readonly commands: readonly string[] }
   /** A comment such as `// note` was read as arguments. `line` has `#` instead. */
   | { readonly code: 'foreignComment'; readonly line: string }
@@ -272,7 +272,7 @@ export type HostFeature =
   | 'host'
   | 'disk';
 
-/** What a `get`, `del` or `watch` probably meant. Earlier releases stored neither field. */
+/** Suggested corrections for the keys of a `get`, `del` or `watch`. Earlier releases stored neither field. */
 export interface KeyAdvice {
   /** Characters of the key that were meant as a pattern, such as `*`. */
   readonly pattern?: string | undefined;

@@ -1,8 +1,10 @@
 /** A hook for the layouts and popups that depend on the window's size. */
-import { useSyncExternalStore } from 'react';
+import { useEffect, useState } from 'react';
 import { measureWindow, onWindowChange, type WindowSize } from './theme/windowSize.ts';
 
-/** Renders again when the answer changes. */
-export function useWindowSize(test: (size: WindowSize) => boolean): boolean {
-  return useSyncExternalStore(onWindowChange, () => test(measureWindow()));
+/** Measuring forces a layout, so it is done when the window changes, and not at each render. */
+export function useWindowSize(): WindowSize {
+  const [size, setSize] = useState(() => measureWindow());
+  useEffect(() => onWindowChange(() => setSize(measureWindow())), []);
+  return size;
 }

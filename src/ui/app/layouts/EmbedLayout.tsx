@@ -43,12 +43,13 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
   const isStarting = useIsStarting();
   const parts = useRunState(() => isDrill(run)) ? withDrillParts(embed.parts) : embed.parts;
   const isPhone = useArrangement((shown) => shown.isPhone);
-  const isStacked = useWindowSize(({ width, height }) => width < 800 && height >= 560);
+  const size = useWindowSize();
+  const isStacked = size.width < 800 && size.height >= 560;
   const isConsoleOpen = useArrangement((shown) => shown.isConsoleOpen) && parts.includes('console');
   const needsPrompt = usePageState((page) => page.needsPrompt) && !parts.includes('console');
   const embedProps = useEmbedBehaviour(true);
   const { again, buttons, clock, live } = usePlaybackItems(true);
-  const isLandscape = useWindowSize(({ form }) => form === 'landscape');
+  const isLandscape = size.form === 'landscape';
   const phoneForm = isConsoleOpen ? 'brief' : isLandscape ? 'row' : 'compact';
   const contents: Readonly<Record<Exclude<EmbedPart, 'console'>, ReactNode>> = {
     statement: (

@@ -1,14 +1,13 @@
 /** Continues console sessions in another run. Files stay if a restore or `etcd` has started that run; stored sessions lose them. */
 import {
   createSession,
+  discardQueue,
   holdsPassword,
-  queuedCommands,
   queueWithoutPasswords,
   type Scripts,
   type SessionLine,
   type SessionState,
   type SharedFiles,
-  stepSession,
   wantsSecret,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
@@ -46,14 +45,6 @@ export function carrySessions(previous: Run, next: Run, { tabs, panes, active, o
     };
   };
   return { tabs: tabs.map(carry), panes, active, open };
-}
-
-/** Empties the queue, and names its commands in a hint at the time `at` (virtual µs). */
-export function discardQueue(session: SessionState, at: number): SessionState {
-  const commands = queuedCommands(session.queue);
-  const emptied = { ...session, queue: [] };
-  if (commands.length === 0) return emptied;
-  return stepSession(emptied, { type: 'hint', hint: { code: 'notRun', commands }, isBackground: true, at }).state;
 }
 
 /** Autosave compares tabs by identity, so each tab has one copy. */

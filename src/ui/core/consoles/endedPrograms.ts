@@ -1,6 +1,6 @@
 /** The programs that the page has ended in a run, for the list of changes. The trace cannot tell them from a user's Ctrl-C. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { SessionLine } from '../../../console/index.ts';
+import { endedLineOf, type SessionLine } from '../../../console/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export interface EndedProgram {
@@ -24,10 +24,11 @@ export function publishEndedPrograms(
   sessions: readonly { readonly client: number; readonly lines: readonly SessionLine[] }[],
 ): void {
   const ended = sessions.flatMap(({ client, lines }) =>
-    lines.flatMap((line) =>
+    lines.flatMap((each) => {
+      const line = endedLineOf(each);
       // Lines that were carried over from another run have no time.
-      line.kind === 'hint' && line.hint.code === 'endedByPage' && line.at > 0 ? { client, at: line.at, line: line.hint.line } : [],
-    ),
+      return line !== undefined && each.at > 0 ? { client, at: each.at, line } : [];
+    }),
   );
   endedProgramsOf(run).setState(
     ended.toSorted((a, b) => a.at - b.at),

@@ -13,6 +13,7 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
+import { LinkField } from '../../components/LinkField.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -212,16 +213,7 @@ function LinkAndActions({ link, children }: { readonly link: string | undefined;
   }, [hasLink]);
   return (
     <>
-      {hasLink && (
-        <input
-          ref={field}
-          className={styles.link}
-          aria-label={messages.link}
-          readOnly
-          value={link}
-          onFocus={(event) => event.currentTarget.select()}
-        />
-      )}
+      {hasLink && <LinkField ref={field} className={styles.link} label={messages.link} link={link} />}
       <DialogActions>
         {children}
         {hasLink && <CopyButton ref={copyButton} field={field} text={link} labels={messages} />}

@@ -13,6 +13,7 @@ import { formatDocumentError } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
+import { LinkField } from '../../components/LinkField.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/files/downloadFile.ts';
 import { isInFrame } from '../../core/sandboxedFrame.ts';
@@ -56,14 +57,7 @@ export function DocumentExport({ content, title = content.title }: DocumentExpor
       <div className={styles.export}>
         {link !== undefined && (
           <>
-            <input
-              ref={field}
-              className={controls.field}
-              aria-label={share.link}
-              readOnly
-              value={link}
-              onFocus={(event) => event.currentTarget.select()}
-            />
+            <LinkField ref={field} className={controls.field} label={share.link} link={link} />
             <CopyButton field={field} text={link} labels={share} />
           </>
         )}

@@ -113,7 +113,7 @@ type Tab = (typeof ALL_TABS)[number];
 
 function ClusterView({ live }: LiveClusterProps) {
   const messages = useMessages().live;
-  const phone = useWindowSize(({ form }) => form !== 'desktop');
+  const phone = useWindowSize().form !== 'desktop';
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);

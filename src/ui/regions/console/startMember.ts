@@ -75,7 +75,7 @@ function showStartupLog({ arrangement, runs }: AppServices, run: Run): void {
   });
 }
 
-/** What the member has logged when the run opens, as etcd writes it. The file does not grow afterwards. */
+/** The member's server log up to the run's opening, in etcd's JSON format. The file does not grow afterwards. */
 async function startupLog(run: Run): Promise<Bytes> {
   await whenStarted(run);
   // A run that has failed says so itself.

@@ -1,8 +1,7 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
-import { commandAt, type SessionState } from '../../../console/index.ts';
+import { commandAt, discardQueue, type SessionState } from '../../../console/index.ts';
 import { filesBefore } from '../../../view/index.ts';
 import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
-import { discardQueue } from '../../core/consoles/carriedSessions.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';

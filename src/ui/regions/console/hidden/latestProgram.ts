@@ -1,5 +1,5 @@
 /** Finds what the user must know about a session that is behind a tab: its program, how that ended, and its newest output. Pure. */
-import { endlessCommand, type SessionLine } from '../../../../console/index.ts';
+import { endedLineOf, endlessCommand } from '../../../../console/index.ts';
 import { isBlocked, wordsOf } from '../../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { unreadError } from '../../../core/consoles/sessionLines.ts';
@@ -63,10 +63,6 @@ function unreadOutputOf(tab: ConsoleTab): UnreadOutput | undefined {
   if (last === undefined) return undefined;
   const texts = events.filter(({ revision }) => revision === last.revision).map(({ text }) => text);
   return { client, program, text: texts.join(' ').trim(), at: last.at };
-}
-
-function endedLineOf(line: SessionLine): string | undefined {
-  return line.kind === 'hint' && line.hint.code === 'endedByPage' ? line.hint.line : undefined;
 }
 
 /** A pipeline or a loop is named by its first word. */

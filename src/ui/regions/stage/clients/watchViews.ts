@@ -1,4 +1,4 @@
-/** What a typed watch adds to its card: the words of its latest event, the mark of that event's arrival, and its failure. */
+/** Derives the watch's parts of a client card: the text of the latest event, the event token, and the failure. */
 import type { Messages } from '../../../../i18n/index.ts';
 import { type CallFrame, type Frame, resultOf, type WatchResult } from '../../../../view/index.ts';
 

@@ -24,7 +24,6 @@ const TERM_INSET = 3;
 
 /** The line of the term inside a member, px. Its baseline is relative to the centre, and its width fits the ring there. */
 export function termLine(layout: RingLayout): Readonly<Record<'fontSize' | 'baseline' | 'width', number>> {
-  // Text is at least 16 px in presentation mode.
   const { radius } = layout;
   const fontSize = round(Math.max(noteFontSize(layout), radius * 0.32));
   // In a small member, the line moves up to where the disc is wider.

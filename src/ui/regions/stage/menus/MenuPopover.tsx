@@ -68,7 +68,7 @@ interface MenuPopoverProps {
 }
 
 export function MenuPopover({ label, groups, center, radius, isFixed = false, onClose }: MenuPopoverProps) {
-  const side = useWindowSize(({ width }) => width < 640) ? 'bottom' : 'right';
+  const side = useWindowSize().width < 640 ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
   const picked = groups
     .flat()
