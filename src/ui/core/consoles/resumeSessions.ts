@@ -1,9 +1,9 @@
 /** Continues the programs of stored sessions after a branch or a reload, and reports those that cannot be continued. */
-import { endRunningCommand, linesOfRunningJobs, type Shell } from '../../../console/index.ts';
+import { endedLineOf, endRunningCommand, linesOfRunningJobs, type SessionLine, type Shell } from '../../../console/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { withShellNotice } from './carriedSessions.ts';
 import type { Consoles, ConsoleTab } from './consoleState.ts';
-import { publishEndedPrograms } from './endedPrograms.ts';
+import { endedProgramsOf } from './endedPrograms.ts';
 
 export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell }: Consoles, shellResetText: () => string): void {
   const sessions = stored.flatMap((tab) => {
@@ -40,4 +40,22 @@ function endJobs(run: Run, { client, session }: ConsoleTab, shell: Shell): void 
   const resumed = new Set(session.running?.calls);
   for (const { id, ...call } of run.latestFrame().calls)
     if (call.client === client && call.state === 'open' && !resumed.has(id)) run.act({ type: 'cancel', call: id });
+}
+
+/** Reads the ended programs from the consoles' hints, which are stored with the run. */
+function publishEndedPrograms(
+  run: Run,
+  sessions: readonly { readonly client: number; readonly lines: readonly SessionLine[] }[],
+): void {
+  const ended = sessions.flatMap(({ client, lines }) =>
+    lines.flatMap((each) => {
+      const line = endedLineOf(each);
+      // Lines that were carried over from another run have no time.
+      return line !== undefined && each.at > 0 ? { client, at: each.at, line } : [];
+    }),
+  );
+  endedProgramsOf(run).setState(
+    ended.toSorted((a, b) => a.at - b.at),
+    true,
+  );
 }
