@@ -16,6 +16,7 @@ import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
 import { importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
+import { memberNameError } from './memberNames.ts';
 import { checkOwnBox } from './ownBox.ts';
 import { findWideComments, readabilityError } from './readability.ts';
 import { findRestyledControls, sharedControlError } from './sharedControls.ts';
@@ -118,6 +119,7 @@ function readSource(file: string, text: string): Source {
     const why =
       defaultExportError(node) ??
       readabilityError(node) ??
+      memberNameError(node, file, text) ??
       sharedControlError(node, file) ??
       rawColumnOf(node, parent, field, file) ??
       (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file));

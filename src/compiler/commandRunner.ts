@@ -3,7 +3,7 @@
  * concurrently. The commands of a scene share files, functions and variables.
  */
 
-import { type Bytes, describeFullWidth, utf8Decode } from '../base/index.ts';
+import { type Bytes, describeFullWidth, memberName, utf8Decode } from '../base/index.ts';
 import {
   type ConsoleTarget,
   createSession,
@@ -121,7 +121,7 @@ export class CommandRunner {
       request: (call, ...callbacks) => recorded(caller.request(checked(call), ...callbacks)),
       openStream: (stream, ...callbacks) => recorded(caller.openStream(checked(stream), ...callbacks)),
     };
-    const endpoints = [`n${line.member}:2379`];
+    const endpoints = [`${memberName(line.member)}:2379`];
     const printedIds = [...this.#byName]
       .filter(([name]) => /^\w+$/.test(name))
       .map(([name, { stdout }]) => [name, /\b[0-9a-f]{14,16}\b/.exec(stdout)?.[0] ?? '']);

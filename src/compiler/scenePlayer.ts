@@ -2,7 +2,7 @@
  * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and
  * including that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
  */
-import { formatHex, ZERO_ID } from '../base/index.ts';
+import { formatHex, memberName, ZERO_ID } from '../base/index.ts';
 import { describeApiError, memberAt } from '../console/index.ts';
 import { ENGLISH, formatHint } from '../i18n/index.ts';
 import { type ConditionEnvironment, countInFlight, describeActual, environmentOf, holds, type RunPoint } from '../lessons/index.ts';
@@ -49,7 +49,7 @@ import { type ActionLine, actionsOf, type InstantLine, type LessonFault, members
 import type { Condition } from './readSteps.ts';
 import type { YamlNode } from './yaml.ts';
 
-const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
+const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => memberName(i + 1));
 /** Enough for several round trips. */
 const DRAIN_TIME = SECOND;
 /** Limits on following a script's sleeps and timeouts past the end of its scene, because it may loop forever. */
@@ -89,7 +89,7 @@ export class ScenePlayer {
     this.node = node;
     this.#beforeAdvance = beforeAdvance;
     this.run = createInlineRun(scenario);
-    this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
+    this.#projector = createFrameBuilder(createRecording(scenario.members, scenario));
     this.#projector.recording.initialStore = initialStoreOf(scenario);
     this.#monitor = createMonitor(this.run);
     this.#callers = createCallers({
@@ -193,14 +193,14 @@ export class ScenePlayer {
     const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
     const missing = membersIn(line).find((member) => !this.#isMember(member) && !this.#manual?.restored().includes(member));
-    if (missing !== undefined) line.node.fail(`n${missing} is not a member: no member add for it has succeeded yet`);
+    if (missing !== undefined) line.node.fail(`${memberName(missing)} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault') this.#inject(line);
     else if (line.type === 'replace') this.#replace(line);
     else {
       const client = this.commands.namedClients.get(line.clientName ?? '');
       if (client !== undefined && client <= this.#abandoned)
         line.node.fail(`${line.clientName} belongs to the challenge’s start, and sends nothing after it: use another client`);
-      this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
+      this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [memberName(ordinal), formatHex(id)])));
       await this.commands.settle();
     }
   }
@@ -228,9 +228,9 @@ export class ScenePlayer {
       id: members[removed - 1]?.id ?? ZERO_ID,
       peerUrls: addressOf(scenario, added).peerUrls,
     } as const;
-    const call = { endpoints: [`n${leader}:2379`], request, timeout: undefined, token: undefined };
+    const call = { endpoints: [`${memberName(leader)}:2379`], request, timeout: undefined, token: undefined };
     this.#callers.of(PAGE_CLIENT).request(call, (outcome) => {
-      if (!outcome.ok) node.fail(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
+      if (!outcome.ok) node.fail(`cannot replace ${memberName(removed)}: ${describeApiError(outcome.error).text}`);
     });
   }
 

@@ -1,5 +1,5 @@
 /** The `show` key of a step: reads it, and finds the log line, entry, request or message that it names when the scene plays. */
-import { formatHex } from '../base/index.ts';
+import { formatHex, memberName } from '../base/index.ts';
 import { describeUnknown, MESSAGE_KINDS, type RunPoint } from '../lessons/index.ts';
 import { type ShownView, VIEW_NAMES } from '../runs/index.ts';
 import { hostLines, type InlineRun, type SimTime, toServerLine } from '../sim/index.ts';
@@ -26,7 +26,7 @@ export function readShow(node: YamlNode, members: readonly number[], commands: r
   if (entry !== undefined && !/^[1-9]\d*$/.test(entry.text())) entry.fail('expected a log index');
   if (command !== undefined) oneOf(command, 'command', commands);
   if (message !== undefined) oneOf(message, 'message type', Object.keys(MESSAGE_KINDS));
-  const names = members.map((ordinal) => `n${ordinal}`);
+  const names = members.map(memberName);
   return { view, member: member && Number(oneOf(member, 'member', names).slice(1)), ...subjects };
 }
 
@@ -53,13 +53,15 @@ export function resolveShow(
   if (owner === 0 && (line ?? entry) !== undefined) return 'there is no leader: name a member';
   if (line !== undefined) {
     const text = line.text();
-    return hasLogged(run, owner, text, frame.time) ? { view, member: owner, line: text } : `n${owner} has not logged “${text}”`;
+    return hasLogged(run, owner, text, frame.time)
+      ? { view, member: owner, line: text }
+      : `${memberName(owner)} has not logged “${text}”`;
   }
   if (entry !== undefined) {
     const index = Number(entry.text());
     const log = frame.members[owner - 1]?.log;
     const term = log === undefined ? 0 : logTerm(log, index);
-    return term > 0 ? { view, entry: { term, index } } : `n${owner} has no entry ${index}`;
+    return term > 0 ? { view, entry: { term, index } } : `${memberName(owner)} has no entry ${index}`;
   }
   if (command !== undefined) {
     const action = journal.findLast(({ action }) => action.type === 'call' && hasCall(command.text(), action.call))?.action;
@@ -78,7 +80,7 @@ export function resolveShow(
 function hasLogged({ hosts, kernel }: InlineRun, member: number, text: string, at: SimTime): boolean {
   const host = hosts.get(member);
   const lines = host === undefined ? (kernel.members[member - 1]?.lastStop?.lines ?? []) : hostLines(host, 0, at + 1);
-  const names = new Map(kernel.members.map(({ id, ordinal }) => [formatHex(id), `n${ordinal}`]));
+  const names = new Map(kernel.members.map(({ id, ordinal }) => [formatHex(id), memberName(ordinal)]));
   return lines.some(({ time, line }) =>
     passesFilter({ number: 0, time, wallTime: time, ...toServerLine(line) }, { level: 'info', text }, names),
   );

@@ -1,15 +1,16 @@
 /** Formats an `ActionDescription` for each place that names an action. */
+import { memberName } from '../base/index.ts';
 import type { ActionDescription, ChangeRow } from '../view/index.ts';
 import { type ActionTexts, subjectOf } from './en/actionTexts.ts';
 import type { Messages } from './en/messages.ts';
 
 export type FormattedAction = { readonly [Place in keyof ActionTexts]-?: ReturnType<Required<ActionTexts>[Place]> };
 
-/** @param nameOf a member's name by ordinal */
+/** @param nameOf for a label that words a member differently, such as a range of members */
 export function formatAction(
   messages: Messages,
   description: ActionDescription,
-  nameOf: (member: number) => string,
+  nameOf: (member: number) => string = memberName,
 ): FormattedAction {
   const subject = subjectOf(description, { member: nameOf, client: messages.clientName });
   const texts = messages.actions[description.is];
@@ -38,7 +39,7 @@ export function formatActionRow(messages: Messages, row: Extract<ChangeRow, { ty
   const { action, member, memberRequest: request, isActive, isLeader = false } = row;
   if (request && member) return messages.changes.memberRequests(member, request.added)[request.type];
   if (action.is === 'call') return action.text;
-  const { done, active, pending } = formatAction(messages, action, (ordinal) => `n${ordinal}`);
+  const { done, active, pending } = formatAction(messages, action);
   if (action.links === undefined && !PARTIAL_LABELS.includes(action.is)) return messages.changes.action(pending, isLeader);
   return messages.changes.action(isActive && action.links === undefined ? active : done, false);
 }

@@ -1,8 +1,8 @@
 /** Formats the diagnosis of a request without a response: where it is, the obstacle or the active faults, and the advice. */
+import { memberName } from '../base/index.ts';
 import type { ActionDescription, Diagnosis, Remedy } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
-import { resultNames } from './formatResult.ts';
 
 /** Further faults are only counted. */
 const MAX_NAMED_FAULTS = 4;
@@ -47,12 +47,10 @@ export function formatRemedies(messages: Messages, remedies: readonly Remedy[]):
 function describeSteps(messages: Messages, remedy: Remedy | undefined, retryAt: string | undefined): string {
   const { diagnoses } = messages;
   const { starts = [], faults = [], isMinimal = true } = remedy ?? {};
-  const repairs = faults.map((fault) =>
-    diagnoses.repair(fault.is, fault.members.map(resultNames(messages).member), describeFault(messages, fault)),
-  );
+  const repairs = faults.map((fault) => diagnoses.repair(fault.is, fault.members.map(memberName), describeFault(messages, fault)));
   return diagnoses.allSteps([...starts.map(diagnoses.starts), ...new Set(repairs)], isMinimal, retryAt);
 }
 
 function describeFault(messages: Messages, fault: ActionDescription): string {
-  return formatAction(messages, fault, resultNames(messages).member).active;
+  return formatAction(messages, fault).active;
 }

@@ -1,5 +1,5 @@
 /** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
-import { replaceControlChars, unreachable } from '../base/index.ts';
+import { memberName, replaceControlChars, unreachable } from '../base/index.ts';
 import { MESSAGE_TYPE_OF, type MermaidLabels, refusalUse, type SequenceEvent, WORKLOAD_CLIENT } from '../view/index.ts';
 import type { NamePlace } from './en/clientName.ts';
 import type { events } from './en/events.ts';
@@ -14,7 +14,7 @@ type EventOf<Type extends SequenceEvent['type']> = Extract<SequenceEvent, { read
 const MAX_COMMAND_LENGTH = 120;
 
 /** 0 is a member that has no slot, and therefore no name. */
-const nameOf = (member: number) => `n${member || '?'}`;
+const nameOf = (member: number) => memberName(member) || 'n?';
 
 /** One sentence; a message that a fault has affected has more. */
 export function formatEvent(messages: Messages, event: SequenceEvent): string {

@@ -1,5 +1,5 @@
 /** Words an exercise's question and options, which do not depend on its answer, and the mistakes of a wrong answer. */
-import { unreachable } from '../base/index.ts';
+import { memberName, unreachable } from '../base/index.ts';
 import { majorityOf, type Terms } from '../figures/index.ts';
 import type { Exercise, Mistakes, RaftExercise, Unchanged } from '../practice/index.ts';
 import type { Messages } from './en/messages.ts';
@@ -85,7 +85,7 @@ export function describeMistakes(
     if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
     const { member, uses } = exercise.decision;
     const use = uses.find((each) => each.rule === rule);
-    return { title: texts.missedRule(name), text, values: use && explainUse(messages, member, use, (each) => `n${each}`).full };
+    return { title: texts.missedRule(name), text, values: use && explainUse(messages, member, use).full };
   });
   return 'verdict' in exercise ? missed : [...missed, ...unchanged.map((what) => describeUnchanged(messages, exercise, what))];
 }
@@ -93,7 +93,7 @@ export function describeMistakes(
 function describeUnchanged(messages: Messages, { question: { state, message } }: RaftExercise, what: Unchanged): MistakeWording {
   const { unchanged: texts, arrives } = messages.practice;
   const { currentTerm, votes = [] } = state;
-  const sender = `n${message.from}`;
+  const sender = memberName(message.from);
   const arrived = arrives[message.type](sender);
   switch (what) {
     case 'term':

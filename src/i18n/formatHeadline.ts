@@ -42,7 +42,7 @@ function formatActivity(messages: Messages, activity: ClusterActivity, style: Ac
       return formatNetwork(messages, activity.shape).statement;
     case 'fault':
       return headline.sentence(
-        formatAction(messages, simplifyAction(activity.fault, style.isSimple), names.member)[activity.isActive ? 'active' : 'done'],
+        formatAction(messages, simplifyAction(activity.fault, style.isSimple))[activity.isActive ? 'active' : 'done'],
       );
     default:
       return headline.activity(activity, names.client, style);

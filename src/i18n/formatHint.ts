@@ -1,5 +1,6 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
 
+import { memberName } from '../base/index.ts';
 import type { Failure, Hint } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
@@ -118,7 +119,7 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       if (hint.code === 'notHere' && hint.shownBy === undefined) return hints.notHere(hint.name);
       // `--cluster` needs a quorum, to list the members.
       const all = hint.addresses === undefined ? '--cluster' : `--endpoints=${hint.addresses.join(',')}`;
-      const name = `n${(hint.code === 'notHere' && hint.member) || 1}`;
+      const name = memberName((hint.code === 'notHere' && hint.member) || 1);
       return hints.shownBy[hint.shownBy ?? 'host'](messages.panels.names.memberLog, name, all);
     }
     case 'faultInstead': {
@@ -176,7 +177,7 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'etcdctlPanics':
       return hints.etcdctlPanics;
     case 'procedure': {
-      const names = hint.members.map((member) => `n${member}`);
+      const names = hint.members.map(memberName);
       const directories = names.map((name) => `${name}.etcd`).join(' ');
       // mktemp picks an unused name, so the command can be repeated.
       const moveAside = `mv ${directories} $(mktemp -d ${names.join('-')}.bak-XXX)`;

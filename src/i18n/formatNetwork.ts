@@ -1,5 +1,5 @@
 /** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
-import { unreachable } from '../base/index.ts';
+import { memberName, unreachable } from '../base/index.ts';
 import { type ActionDescription, countLinks, groupsIn, hasLink, type NetworkEffect, type NetworkShape } from '../view/index.ts';
 import { groupLinks } from './en/actionTexts.ts';
 import { capitalized } from './en/lists.ts';
@@ -11,8 +11,7 @@ type Links = NetworkShape['otherCuts'];
 /** A list of links with more characters than this moves from the statement to the details. */
 const MAX_STATED_LENGTH = 36;
 
-const nameOf = (member: number): string => `n${member}`;
-export const nameLinks = (links: Links): string => groupLinks(links, nameOf).join('; ');
+export const nameLinks = (links: Links): string => groupLinks(links, memberName).join('; ');
 const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
 
 /** `statement` is one sentence. `details` names the groups and the remaining cuts, and may be empty. */
@@ -29,11 +28,11 @@ export function networkClause({ network }: Messages, shape: NetworkShape, isPast
     case 'groups':
       return network.groups(shape.groups.length, isPast);
     case 'joinedByLink':
-      return network.joinedByLink(shape.link.map(nameOf).join(' – '), isPast);
+      return network.joinedByLink(shape.link.map(memberName).join(' – '), isPast);
     case 'joinedByMember':
-      return network.joinedByMember(nameOf(shape.member), isPast);
+      return network.joinedByMember(memberName(shape.member), isPast);
     case 'oneWay':
-      return network.canOnly[shape.canOnly](nameOf(shape.member), isPast);
+      return network.canOnly[shape.canOnly](memberName(shape.member), isPast);
     case 'links':
       return network.cutLinks(countLinks(shape.otherCuts), fitsStatement(shape.otherCuts) ? nameLinks(shape.otherCuts) : undefined);
     default:
@@ -44,7 +43,7 @@ export function networkClause({ network }: Messages, shape: NetworkShape, isPast
 function detailClauses({ network }: Messages, shape: NetworkShape): readonly string[] {
   const { type, otherCuts } = shape;
   if (type === 'links') return fitsStatement(otherCuts) ? [] : [nameLinks(otherCuts)];
-  const groups = groupsIn(shape).map((group) => network.group(group.map(nameOf)));
+  const groups = groupsIn(shape).map((group) => network.group(group.map(memberName)));
   const outline = type === 'oneWay' ? network.oneDirection : groups.join(' · ');
   return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts))];
 }
@@ -61,10 +60,10 @@ export function formatNetworkEffect(messages: Messages, { change, shape }: Netwo
 function formatChange(messages: Messages, change: NetworkEffect['change']): string {
   const { network } = messages;
   const action = (is: ActionDescription['is'], subject: Partial<ActionDescription>): FormattedAction =>
-    formatAction(messages, { is, members: [], text: '', ...subject }, nameOf);
-  if (change.type === 'moved') return network.moved(nameOf(change.member), change.to.map(nameOf));
+    formatAction(messages, { is, members: [], text: '', ...subject });
+  if (change.type === 'moved') return network.moved(memberName(change.member), change.to.map(memberName));
   if (change.type === 'partitioned') {
-    if (change.groups.length > 2) return network.partitioned(change.groups.map((group) => group.map(nameOf)));
+    if (change.groups.length > 2) return network.partitioned(change.groups.map((group) => group.map(memberName)));
     const [smaller = []] = change.groups.toSorted((a, b) => a.length - b.length);
     return action('split', { members: smaller }).active;
   }

@@ -1,5 +1,6 @@
 /** Puts a command's result into words. No view has a wording of its own. */
-import type { CommandResult, Frame } from '../view/index.ts';
+import { memberName } from '../base/index.ts';
+import type { CommandResult } from '../view/index.ts';
 import type { ClientName, Names } from './en/clientName.ts';
 import type { Messages } from './en/messages.ts';
 
@@ -15,12 +16,12 @@ export function nameClients({ clientName }: Messages, given: ReadonlyMap<number,
   return (client, place) => clientName(client, place, given.get(client));
 }
 
-/** The names of the frame's members, and of the clients of the page's run. */
-export function resultNames(messages: Messages, frame?: Pick<Frame, 'members'>): Names {
-  return { member: (member) => frame?.members[member - 1]?.name ?? `n${member}`, client: messages.clientName };
+/** The names of the members, and of the clients of the page's run. */
+export function resultNames(messages: Messages): Names {
+  return { member: memberName, client: messages.clientName };
 }
 
-export function formatResult(messages: Messages, result: CommandResult, names = resultNames(messages)): ResultTexts {
-  const [short, ...sentences] = messages.results.describe(result, names);
+export function formatResult(messages: Messages, result: CommandResult): ResultTexts {
+  const [short, ...sentences] = messages.results.describe(result, resultNames(messages));
   return { short, full: sentences.filter(Boolean).join(messages.diagnoses.sentenceSeparator) };
 }

@@ -1,4 +1,5 @@
 /** The name of a rule, its citation, and the sentences about one of its uses. */
+import { memberName } from '../base/index.ts';
 import { type AnyRule, CITATIONS, type Citation, type RuleUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { NameOf, UseNames, UseSentences } from './en/ruleUseParts.ts';
@@ -35,7 +36,12 @@ export function withNeutralRules(messages: Messages): Messages {
 }
 
 /** @param who the member that has used the rule, or the members of a step that have used it alike */
-export function explainUse(messages: Messages, who: number | readonly number[], use: RuleUse, nameOf: NameOf): UseExplanation {
+export function explainUse(
+  messages: Messages,
+  who: number | readonly number[],
+  use: RuleUse,
+  nameOf: NameOf = memberName,
+): UseExplanation {
   const members = [who].flat();
   const self = messages.rules.members(members.map(nameOf));
   // Each rule's function takes that rule's use, which the type checker cannot correlate.

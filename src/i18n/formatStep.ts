@@ -1,7 +1,6 @@
 /** The caption of a step: one sentence of the shared explanations. */
 import type { PlaybackStep, StepSubject } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
-import type { NameOf } from './en/ruleUseParts.ts';
 import { explainUse } from './formatRule.ts';
 import { formatWhy } from './formatWhy.ts';
 
@@ -14,12 +13,11 @@ import { formatWhy } from './formatWhy.ts';
 export function formatStep(
   messages: Messages,
   step: PlaybackStep,
-  nameOf: NameOf,
   clock: (time: number) => string,
   resultOf?: (call: number) => string | undefined,
 ): string {
   const texts = messages.why;
-  const { name, summary } = formatWhy(messages, nameOf, clock);
+  const { name, summary } = formatWhy(messages, clock);
   function sentenceOf(subject: StepSubject): string {
     if (subject.type === 'event') return resultOf?.(subject.endedCall ?? 0) ?? summary(subject.reason);
     const { members, use, received } = subject;

@@ -1,5 +1,5 @@
 /** Formats an invariant violation, for the page and the command line. */
-import { replaceControlChars, truncate } from '../base/index.ts';
+import { memberName, replaceControlChars, truncate } from '../base/index.ts';
 import type { Fact, Invariant, Violation } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { FactWording } from './en/violations.ts';
@@ -15,14 +15,10 @@ export interface ViolationTexts {
 }
 
 /** @param clock formats a virtual time */
-export function formatViolation(
-  messages: Messages,
-  name: (member: number) => string,
-  clock: (time: number) => string,
-): ViolationTexts {
+export function formatViolation(messages: Messages, clock: (time: number) => string): ViolationTexts {
   const { rules, cases, facts, consequences } = messages.violations;
   const risks: Readonly<Record<string, string>> = messages.violations.risks;
-  const wording: FactWording = { name, clock, text: shorten };
+  const wording: FactWording = { name: memberName, clock, text: shorten };
   return {
     title({ rule, facts: cited }) {
       const [first, second] = cited ?? [];

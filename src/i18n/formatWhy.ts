@@ -1,4 +1,5 @@
 /** Formats the facts of `view/why` as questions and sentences. */
+import { memberName } from '../base/index.ts';
 import type { Citation, EventRow, OptionEffect, Reason, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { why } from './en/why.ts';
@@ -34,9 +35,9 @@ const EFFECTS_BY_OPTION = [
 ] as const;
 
 /** @param clock formats a virtual time */
-export function formatWhy(messages: Messages, nameOf: (member: number) => string, clock: (time: number) => string): WhyTexts {
+export function formatWhy(messages: Messages, clock: (time: number) => string): WhyTexts {
   const texts = messages.why;
-  const name = (member: number) => (member === 0 ? texts.unknownMember : nameOf(member));
+  const name = (member: number) => (member === 0 ? texts.unknownMember : memberName(member));
   const wording: Wording = {
     name,
     clock,

@@ -19,7 +19,7 @@ export { formatChangeRow, formatHeadline, formatNow } from './formatHeadline.ts'
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { formatNetwork, formatNetworkEffect, nameLinks } from './formatNetwork.ts';
 export { explainPick } from './formatPick.ts';
-export { formatResult, nameClients, type ResultTexts, resultNames } from './formatResult.ts';
+export { formatResult, nameClients, type ResultTexts } from './formatResult.ts';
 export { explainUse, ruleName, withNeutralRules } from './formatRule.ts';
 export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';

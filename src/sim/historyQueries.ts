@@ -1,5 +1,5 @@
 /** Reads the stores, watches, leases and server logs of a history at any past time. */
-import { assert, type Bytes, byText, type Id64, prefixEnd } from '../base/index.ts';
+import { assert, type Bytes, byText, type Id64, memberName, prefixEnd } from '../base/index.ts';
 import {
   compactRevision,
   currentRevision,
@@ -18,7 +18,7 @@ import { watchesOf } from './environment/client/state.ts';
 import { virtualTime } from './environment/machine.ts';
 import { clockOf, type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
 import { type EndedWatch, type History, type ReceivedEvent, runAt, type WatchOrigin } from './replayHistory.ts';
-import { addressOf, type SimTime } from './run/scenario.ts';
+import type { SimTime } from './run/scenario.ts';
 
 /** Limit when counting a watcher's missed changes. */
 const MAX_MISSED = 1000;
@@ -229,8 +229,7 @@ export function namesOf(host: Host | undefined, prefix: Bytes, maxKeys: number):
 
 /** The display name of every member that has ever existed, by id. */
 export function memberNames({ run }: History): ReadonlyMap<Id64, string> {
-  const { places, scenario } = run.kernel;
-  return new Map([...places].map(([id, place]) => [id, addressOf(scenario, place).name]));
+  return new Map([...run.kernel.places].map(([id, place]) => [id, memberName(place)]));
 }
 
 /** The retained log lines that a member's process wrote before `time`, formatted as in etcd 3.6; also if it has ended. */

@@ -30,15 +30,10 @@ export interface FrameBuilder {
   /** Versions of the members in `frame`. */
   versions: number[];
   topology: number;
-  names: readonly string[];
 }
 
-/**
- * A frame builder at time 0.
- *
- * @param names the members' names, by ordinal - 1
- */
-export function createFrameBuilder(recording: Recording, names: readonly string[]): FrameBuilder {
+/** A frame builder at time 0. */
+export function createFrameBuilder(recording: Recording): FrameBuilder {
   const fold = createFold(recording.members);
   const frame = frameOfFold(cloneFold(fold), 0, recording);
   const frameBuilder: FrameBuilder = {
@@ -51,7 +46,6 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
     latestFrame: frame,
     versions: [],
     topology: -1,
-    names,
   };
   refresh(frameBuilder);
   return frameBuilder;
@@ -130,7 +124,7 @@ function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => 
 
 /** Rebuilds the frame. Unchanged parts keep their object identity. */
 function refresh(frameBuilder: FrameBuilder): void {
-  const { fold, frame, names, recording } = frameBuilder;
+  const { fold, frame, recording } = frameBuilder;
   const shown = fold.members.slice(0, fold.count);
   const members =
     frame.members.length !== fold.count || shown.some((member, i) => frameBuilder.versions[i] !== member.version)
@@ -138,7 +132,7 @@ function refresh(frameBuilder: FrameBuilder): void {
           const before = frame.members[i];
           return before !== undefined && frameBuilder.versions[i] === member.version
             ? before
-            : memberFrame(member, i + 1, names[i] ?? '', fold, recording);
+            : memberFrame(member, i + 1, fold, recording);
         })
       : frame.members;
   frameBuilder.versions = shown.map((member) => member.version);

@@ -1,5 +1,6 @@
 /** Derives from a frame what a wipe or a forced new cluster has left to repair, and the next step of the repair. */
 
+import { memberName } from '../base/index.ts';
 import { type FailedStart, isFailedStart } from '../sim/index.ts';
 import { canLead } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -38,7 +39,7 @@ export function recoveryOf(frame: Frame): Recovery | undefined {
     since: member.since,
     problem,
     step: problem === 'unsafePanic' ? undefined : step,
-    forced: newCluster && { name: frame.members[newCluster.member - 1]?.name ?? '', lost: newCluster.lost },
+    forced: newCluster && { name: memberName(newCluster.member), lost: newCluster.lost },
   };
 }
 

@@ -1,5 +1,5 @@
 /** Gives explanations the frame of any past instant, from the view checkpoints that the historian keeps. */
-import { type History, type InlineRun, MAX_MEMBERS, ordinalsUpTo } from '../sim/index.ts';
+import type { History, InlineRun } from '../sim/index.ts';
 import { createRecording } from './fold/traceRecording.ts';
 import { createFrameBuilder, project } from './frameBuilder.ts';
 import { restoreRecording } from './restoreRecording.ts';
@@ -13,15 +13,13 @@ export interface FoldedHistory {
   stateAt(time: number): { readonly run: InlineRun; readonly view: ViewCheckpoint };
 }
 
-const NAMES = ordinalsUpTo(MAX_MEMBERS).map((ordinal) => `n${ordinal}`);
-
 export function whySourceOf({ history, stateAt }: FoldedHistory): WhySource {
   return {
     history,
     stateAt(time) {
       const { run, view } = stateAt(time);
       const { scenario, journal, done } = run.kernel;
-      const frames = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
+      const frames = createFrameBuilder(createRecording(scenario.members, scenario));
       restoreRecording(frames, createTimelineBuilder(scenario.members), view, journal.slice(0, done), time);
       return { run, frame: project(frames, Math.max(0, time - 1)) };
     },

@@ -66,7 +66,7 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     const count = await rows(page).count();
     await rows(page).nth(-3).click();
     await expect(rows(page)).toHaveCount(count - 2);
-    const crash = formatAction(ENGLISH, { is: 'stop', members: [follower], text: '' }, (member) => `n${member}`);
+    const crash = formatAction(ENGLISH, { is: 'stop', members: [follower], text: '' });
     await expect(rows(page).last()).toContainText(`${texts.actors.script} ${texts.action(crash.pending, false)}`);
     await expect(nowRow(page)).toContainText(texts.inPast);
     await expect(nowRow(page)).toContainText(texts.now.tolerance(1, true));

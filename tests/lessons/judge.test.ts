@@ -178,7 +178,7 @@ it('has no condition function whose value depends on how far the run has been re
   const ahead = openInlineRun(run.scenario, journal, 4.5 * SECOND);
   const growing = createInlineRun(run.scenario, { journal });
   const recording = createRecording(3, run.scenario);
-  const builders = [recording, ahead.recording()].map((each) => createFrameBuilder(each, []));
+  const builders = [recording, ahead.recording()].map((each) => createFrameBuilder(each));
   const samples: Readonly<Record<string, Value>> = { member: 2, text: 'x', action: 'stop' };
   for (let at = START; at < ahead.live(); at += 7_000) {
     const released = advanceInline(growing, at + 1);

@@ -29,8 +29,7 @@ function frameOf({ run, rows, entries }: Cluster): Frame {
     { rows: packRows(rows), actions: run.kernel.journal, entries, changes: [], stores: [], statuses: [] },
     run.kernel.now,
   );
-  const names = run.kernel.members.map(({ ordinal }) => `n${ordinal}`);
-  return project(createFrameBuilder(recording, names), run.kernel.now - 1);
+  return project(createFrameBuilder(recording), run.kernel.now - 1);
 }
 
 /** The line below the headline. */

@@ -108,7 +108,7 @@ it('captions the last step of a txn with the branch that ran', () => {
   replayHistory(history, journal, end);
   const frame = open(scenario, journal, end).frame();
   const step = nextStep(eventLogOf(history), (resultOf(frame, 1)?.at ?? 0) - 1, end);
-  const caption = step && formatStep(ENGLISH, step, String, String, (call) => describeResult(frame, call, ENGLISH)?.full);
+  const caption = step && formatStep(ENGLISH, step, String, (call) => describeResult(frame, call, ENGLISH)?.full);
   expect(caption).toBe('version("a") = "1" was false, so the failure branch ran. At revision 1.');
 });
 

@@ -11,7 +11,6 @@ import {
   createInlineRun,
   freshScenario,
   type InlineRun,
-  MAX_MEMBERS,
   MILLISECOND,
   packRows,
   SECOND,
@@ -29,8 +28,6 @@ import {
 } from '../../src/view/index.ts';
 import { memberAcceptsReconfigAt } from '../../src/view/selectors/chooseEndpoint.ts';
 import { cutBetween, frameOf, memberOf, quietFrame } from './buildFrame.ts';
-
-const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 
 /** Five members; n5 leads. */
 function ledByFive(change: Readonly<Record<number, Partial<MemberFrame>>> = {}, more: Partial<Frame> = {}): Frame {
@@ -75,7 +72,7 @@ it('sends a transfer to the leader only, and an addition to a member that has be
 it('predicts when each member accepts a membership change', { tags: 'long' }, () => {
   const run = createInlineRun(freshScenario(5, 3));
   const recording = createRecording(5);
-  const frameBuilder = createFrameBuilder(recording, NAMES);
+  const frameBuilder = createFrameBuilder(recording);
   const bothWays = (a: number, others: readonly number[]) =>
     others.flatMap((b): [number, number][] => [
       [a, b],

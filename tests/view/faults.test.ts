@@ -19,7 +19,6 @@ import {
 import { scaled } from '../scale.ts';
 import { quietFrame, withChangeList } from './buildFrame.ts';
 
-const NAMES = ['n1', 'n2', 'n3'];
 const BOTH_WAYS = [
   [1, 2],
   [2, 1],
@@ -33,7 +32,7 @@ function play(faults: readonly (readonly [number, Fault])[]) {
   const released = advanceInline(run, end);
   const recording = createRecording(3);
   record(recording, { ...released, rows: packRows(released.rows) }, end);
-  const frameBuilder = createFrameBuilder(recording, NAMES);
+  const frameBuilder = createFrameBuilder(recording);
   return { kernel: run.kernel, frameAt: (ms = end / MILLISECOND) => project(frameBuilder, ms * MILLISECOND) };
 }
 
@@ -115,7 +114,7 @@ test.each<[Fault, string, string, string]>([
   [{ type: 'heal', cause: 'wall:4', links: [...BOTH_WAYS, [1, 3]] }, 'heal partition', 'Partition healed', 'healed'],
   [{ type: 'slow', links: BOTH_WAYS }, 'new latency', 'Latency reset on n1 – n2', 'new latency n1–n2'],
 ])('%j has a timeline label, a toast and a branch name', (fault, ...texts) => {
-  const { label, done, branch } = formatAction(ENGLISH, describeFault(fault), (member) => `n${member}`);
+  const { label, done, branch } = formatAction(ENGLISH, describeFault(fault));
   expect([label[0], done, branch]).toEqual(texts);
 });
 
@@ -140,7 +139,7 @@ test('the active faults are listed at the playhead, and each undo ends its own f
   ];
   const listAfter = (...more: readonly Fault[]) => activeFaultsOf(oneAfterAnother(...faults, ...more).frameAt());
   const all = listAfter();
-  expect(all.map(({ description }) => formatAction(ENGLISH, description, (member) => `n${member}`).active)).toEqual([
+  expect(all.map(({ description }) => formatAction(ENGLISH, description).active)).toEqual([
     'n3 is down',
     'n2 is paused',
     'Partition: n1 cut off from the others',

@@ -44,7 +44,7 @@ function put(call: number, member: number): Action {
 function makeRecording(rate = 0): { recording: Recording; leader: number } {
   const run = createInlineRun(freshScenario(MEMBERS, 7));
   const recording = createRecording(MEMBERS);
-  const timeline = createFrameBuilder(recording, NAMES);
+  const timeline = createFrameBuilder(recording);
   if (rate > 0) actInline(run, { type: 'workload', rate, reads: 0, keys: 10 });
   let call = 0;
   let leader = 0;
@@ -81,7 +81,7 @@ function plain(frame: Frame): unknown {
 }
 
 function fromScratch(recording: Recording, time: number): Frame {
-  return project(createFrameBuilder(recording, NAMES), time);
+  return project(createFrameBuilder(recording), time);
 }
 
 let recording: Recording;
@@ -93,7 +93,7 @@ beforeAll(() => {
 describe('the frame at a playhead', () => {
   it('is the same regardless of the seek path', { tags: 'long' }, () => {
     const { recording } = makeRecording(60);
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: END }), { minLength: 1, maxLength: 6 }), (times) => {
         let frame = project(frameBuilder, 0);
@@ -106,7 +106,7 @@ describe('the frame at a playhead', () => {
   });
 
   it('is the same at each move of a drag backwards, for which a bounded number of keyframes is kept', () => {
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     for (let time = END; time > 0; time -= 0.37 * SECOND)
       expectEqual(plain(project(frameBuilder, time)), plain(fromScratch(recording, time)));
     expect(frameBuilder.nearby.length).toBeGreaterThan(4);
@@ -114,14 +114,14 @@ describe('the frame at a playhead', () => {
   });
 
   it('keeps the cut links of a rewind that changes none', () => {
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     const { cut } = project(frameBuilder, 9 * SECOND);
     expect(project(frameBuilder, 8.5 * SECOND).cut).toBe(cut);
     expect(project(frameBuilder, 6 * SECOND).cut).not.toEqual(cut);
   });
 
   it('keeps what did not change', () => {
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     const before = project(frameBuilder, 2.51 * SECOND);
     const after = project(frameBuilder, 2.511 * SECOND);
     const same = after.members.filter((member, i) => member === before.members[i]);
@@ -147,7 +147,7 @@ describe('the frame at a playhead', () => {
   });
 
   it('never moves the highest commit index backwards', () => {
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     let highestCommitIndex = 0;
     for (let time = 0; time <= END; time += SECOND / 10) {
       const frame = project(frameBuilder, time);
@@ -162,7 +162,7 @@ describe('the frame at a playhead', () => {
   });
 
   it('has every flight between its sending and its end', { tags: 'long' }, () => {
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     let seen = 0;
     for (let time = 2 * SECOND; time <= END; time += 3_333) {
       for (const flight of project(frameBuilder, time).flights) {
@@ -175,11 +175,11 @@ describe('the frame at a playhead', () => {
   });
 
   it('names calls and ties them to their entries', { tags: 'long' }, () => {
-    const texts = [...project(createFrameBuilder(recording, NAMES), 0).texts.values()].filter((text) => text.kind === 'put');
+    const texts = [...project(createFrameBuilder(recording), 0).texts.values()].filter((text) => text.kind === 'put');
     expect(texts.length).toBeGreaterThan(20);
     expect(texts.every((text) => text.call > 0 && text.value === String(text.call))).toBe(true);
     const linked = new Set<number>();
-    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording);
     for (let time = 2 * SECOND; time <= END; time += SECOND / 100) {
       for (const call of project(frameBuilder, time).calls) {
         if (call.index === 0) continue;

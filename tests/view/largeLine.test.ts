@@ -13,7 +13,7 @@ test('a line is not safe beyond the instant at which a request counts as waiting
   run.act({ type: 'clock', member: 4, rate: 0.5 });
   await run.advanceTo(start + SECOND);
   const waitsAt = run.frame().changeList.find(({ type }) => type === 'waits')?.at ?? expect.fail('the put waits');
-  const builder = createFrameBuilder(run.recording(), ['n1', 'n2', 'n3', 'n4', 'n5']);
+  const builder = createFrameBuilder(run.recording());
   const lineAt = (time: number) => largeLineOf(builder, project(builder, time), { exampleCalls: 0, wording: () => [] }, Infinity);
 
   const before = lineAt(waitsAt - MILLISECOND);

@@ -71,9 +71,7 @@ test.each<readonly [Action, string, string]>([
   actInline(run, fault);
   const frame = at(1000);
   expect(textOf(frame)).toContain(sentence);
-  expect(activeFaultsOf(frame).map(({ description }) => formatAction(ENGLISH, description, (n) => `n${n}`).active)).toEqual([
-    entry,
-  ]);
+  expect(activeFaultsOf(frame).map(({ description }) => formatAction(ENGLISH, description).active)).toEqual([entry]);
   for (const action of undo) actInline(run, action);
   expect(activeFaultsOf(at(2000))).toEqual([]);
 });

@@ -12,7 +12,7 @@ import { openInlineRun } from '../ui/inlineRun.ts';
 test('the messages in flight are visited and copied only a few times for each row', () => {
   const run = openInlineRun(STORM_SCENARIO, multiplyingMessages(2 * SECOND, 100), 2_330 * MILLISECOND);
   onTestFinished(() => run.dispose());
-  const builder = createFrameBuilder(run.recording(), ['n1', 'n2', 'n3']);
+  const builder = createFrameBuilder(run.recording());
   const { flights } = builder.fold;
   let visited = 0;
   vi.spyOn(flights, 'values').mockImplementation(() => {

@@ -51,7 +51,7 @@ function viewOf({ run: { kernel }, rows, entries }: Cluster) {
   const recording = createRecording(3);
   record(recording, { rows: packRows(rows), actions: kernel.journal, entries, changes: [], stores: [], statuses: [] }, kernel.now);
   const events = sequenceEvents(sequenceOf(recording), { from: 0, to: kernel.now }, { hidden: [] });
-  return { events, index: sequenceOf(recording), frame: project(createFrameBuilder(recording, ['n1', 'n2', 'n3']), kernel.now) };
+  return { events, index: sequenceOf(recording), frame: project(createFrameBuilder(recording), kernel.now) };
 }
 
 /** A put whose AppendEntries to n3 is in flight. */
@@ -96,7 +96,7 @@ it.each([
   ['1-2', 'on n1–n2', ' n1–n2 上'],
 ])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {
   const description = describeFault({ type: 'hold', message: 'MsgApp', links: linksIn(links) ?? [] });
-  const said = [ENGLISH, zh].map((messages) => formatAction(messages, description, (member) => `n${member}`).done);
+  const said = [ENGLISH, zh].map((messages) => formatAction(messages, description).done);
   expect(said).toEqual([`Holding every MsgApp ${english}`, `扣留${chinese}的所有 MsgApp`]);
 });
 

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { between, createPrng, pick } from '../../src/base/index.ts';
 import { DISTURBANCES, drawSteps, END, type PlanStep, START } from '../../src/cli/sim/claims/drawSteps.ts';
 import { callAt } from '../../src/cli/sim/claims/fork.ts';
-import { drawPlan, MEMBER_NAMES } from '../../src/cli/sim/claims/moments.ts';
+import { drawPlan } from '../../src/cli/sim/claims/moments.ts';
 import { currentRevision, getKey } from '../../src/engine/kv/index.ts';
 import {
   type Action,
@@ -72,7 +72,7 @@ function checkSeed(seed: number): boolean {
   const faults = [...disturbances, seed % 2 === 0 ? 'learner' : (DISTURBANCES[(seed >> 1) % DISTURBANCES.length] ?? 'wipe')];
   const steps = [...drawSteps(seed, scenario.members, faults), ...drawLoss(seed, scenario.members)].sort((a, b) => a.at - b.at);
   const run = createInlineRun(scenario, { maxRows: 100_000 });
-  const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario), MEMBER_NAMES);
+  const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario));
   const builder = createBuilder();
   const checkpoint = createViewCheckpoint(scenario.members);
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));

@@ -24,7 +24,7 @@ it('Step stops at every rejection and retry of Figure 7, and the caption compare
   const { scenario } = await loadScene('figure7');
   const run = createInlineRun(scenario);
   const recording = createRecording(7);
-  const frameBuilder = createFrameBuilder(recording, ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']);
+  const frameBuilder = createFrameBuilder(recording);
   const captions = new Set<string | undefined>();
   let { frame } = frameBuilder;
   for (let step = 0; step < 100; step++) {

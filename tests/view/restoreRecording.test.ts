@@ -30,12 +30,11 @@ import {
 } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 
-const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const STRIDE = SECOND / 4;
 
 function createView() {
   const recording = createRecording(5);
-  return { recording, frameBuilder: createFrameBuilder(recording, NAMES), timeline: createTimelineBuilder(5) };
+  return { recording, frameBuilder: createFrameBuilder(recording), timeline: createTimelineBuilder(5) };
 }
 
 /** A frame's content without its change counters. */

@@ -65,7 +65,7 @@ const PREFIX = { rangeEnd: prefixEnd('/a/') };
 
 function start({ scenario, journal, exampleCalls, nextCall } = freshRunSetup(5, 7)) {
   const run = createInlineRun(scenario, { journal });
-  const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario), ['n1', 'n2', 'n3', 'n4', 'n5']);
+  const createBuilder = () => createFrameBuilder(createRecording(scenario.members, scenario));
   const builder = createBuilder();
   const checkpoint = createViewCheckpoint(scenario.members);
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));

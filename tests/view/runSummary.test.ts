@@ -1,6 +1,5 @@
 /** The summary of a run agrees with the frames at every moment at which either changes. */
 import { expect, test } from 'vitest';
-import { MEMBER_NAMES } from '../../src/cli/sim/claims/moments.ts';
 import { advanceInline, createInlineRun, isCut, packRows, ROW_KIND } from '../../src/sim/index.ts';
 import { membershipStatusOf } from '../../src/view/frame/membership.ts';
 import {
@@ -29,7 +28,7 @@ test.each(seedsOf(6))('the outages, roles and cuts of random run %i are those of
   const recording = createRecording(scenario.members, scenario);
   record(recording, { ...released, rows: packRows(released.rows) }, end);
   const timeline = updateTimeline(createTimelineBuilder(scenario.members), recording);
-  const frames = createFrameBuilder(recording, MEMBER_NAMES);
+  const frames = createFrameBuilder(recording);
   const { outages, lanes } = summarizeRun(timeline, project(frames, end), { exampleCalls: 0, tellsEffects: true });
   expect(outages[0]?.from).toBe(0);
 

@@ -30,7 +30,7 @@ test('the refusal to start on old data agrees with the kernel', { tags: ['long']
   const property = fc.property(fc.array(STEP, { minLength: 3, maxLength: 8 }), (steps) => {
     const cluster = createCluster(3, { scenario: { boot: 'etcd', electionTimeouts: { 1: [10], 2: [14], 3: [18] } } });
     const { kernel } = cluster.run;
-    const frame = createLatestFrame(kernel.scenario, 3, ['n1', 'n2', 'n3']);
+    const frame = createLatestFrame(kernel.scenario, 3);
     const pass = (seconds: number) => frame.add(advanceInline(cluster.run, kernel.now + seconds * SECOND), kernel.now);
     const listedAt = (member: number) => kernel.membership.members.find(({ id }) => kernel.places.get(id) === member)?.id;
     const isRefused = (member: number) => !planFaults(frame.get(), kernel.scenario, new Map(), [{ type: 'restart', member }]).ok;

@@ -20,7 +20,7 @@ function shownAfter(...types: readonly ('crash' | 'restart')[]) {
     const released = advanceInline(run, run.kernel.now + 10 * MILLISECOND);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
   }
-  const member = project(createFrameBuilder(recording, ['n1', 'n2', 'n3']), run.kernel.now - 1).members[1];
+  const member = project(createFrameBuilder(recording), run.kernel.now - 1).members[1];
   const lane = updateTimeline(createTimelineBuilder(3), recording).segments.findLast((segment) => segment.member === 2);
   return { health: member?.health, hasTimer: member?.timerAt !== 0, end: member?.log.end, lane: lane?.role };
 }

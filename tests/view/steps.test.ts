@@ -13,7 +13,6 @@ import {
   createInlineRun,
   freshScenario,
   leaderInline,
-  MAX_MEMBERS,
   packRows,
   SECOND,
 } from '../../src/sim/index.ts';
@@ -44,10 +43,7 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
   for (const seed of [1, 7, 11]) {
     const run = createInlineRun(freshScenario(5, seed));
     const recording = createRecording(5);
-    const frameBuilder = createFrameBuilder(
-      recording,
-      Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
-    );
+    const frameBuilder = createFrameBuilder(recording);
     const advance = (until: number, stop?: 'decision' | 'heartbeat') => {
       const released = advanceInline(run, until, stop);
       record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);

@@ -31,7 +31,6 @@ import { restoreRecording } from '../../src/view/restoreRecording.ts';
 import { createViewCheckpoint, createViewCheckpointContext, updateViewCheckpoint } from '../../src/view/viewCheckpoint.ts';
 import { put } from '../sim/support.ts';
 
-const NAMES = ['n1', 'n2', 'n3'];
 const WORKLOAD = { type: 'workload', rate: 40, reads: 50, keys: 10 } as const;
 const USER_PUT: Action = {
   type: 'call',
@@ -54,7 +53,7 @@ function recordRun() {
     if (member !== leaderInline(run)) actInline(run, { type: 'slow', links: [[leaderInline(run), member]], latency: 9 * SECOND });
   outputs.push(advanceInline(run, 9 * SECOND));
   for (const output of outputs) record(recording, { ...output, rows: packRows(output.rows) }, 9 * SECOND);
-  return { run, recording, outputs, frames: createFrameBuilder(recording, NAMES) };
+  return { run, recording, outputs, frames: createFrameBuilder(recording) };
 }
 
 const { run, recording, outputs, frames } = recordRun();
@@ -106,7 +105,7 @@ it('counts successes, errors and latency by second, also after a checkpoint', ()
   const checkpoint = createViewCheckpoint(3);
   const context = createViewCheckpointContext(checkpoint, run.kernel.scenario, (order) => run.kernel.journal[order]?.action);
   for (const output of outputs) updateViewCheckpoint(checkpoint, output, context);
-  const restored = createFrameBuilder(createRecording(3), NAMES);
+  const restored = createFrameBuilder(createRecording(3));
   const builder = createTimelineBuilder(3);
   restoreRecording(restored, builder, checkpoint, run.kernel.journal, 9 * SECOND);
   expect(updateTimeline(builder, restored.recording).workload).toEqual(timeline.workload);

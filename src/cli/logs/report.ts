@@ -1,4 +1,5 @@
 /** The output of `logs`, as text and as JSON. */
+import { memberName } from '../../base/index.ts';
 import type { Figure, FigureVerdict, TermStep, Terms } from '../../figures/index.ts';
 import {
   describeBallot,
@@ -29,7 +30,7 @@ export function jsonReport(figure: Figure, verdict: FigureVerdict): object {
 }
 
 export function textReport(figure: Figure, verdict: FigureVerdict): string {
-  const nameOf = (member: number) => figure.names?.[member - 1] || `n${member}`;
+  const nameOf = (member: number) => figure.names?.[member - 1] || memberName(member);
   const describeSteps = (steps: readonly TermStep[]) =>
     steps.flatMap((step) => [
       `  ${describeStep(ENGLISH, step, nameOf)}`,

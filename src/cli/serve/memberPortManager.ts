@@ -1,4 +1,5 @@
 /** Opens, pauses and closes the ports of all members to follow their process states. */
+import { memberName } from '../../base/index.ts';
 import type { TabMemberState } from '../../channel/index.ts';
 import { type MemberPort, openPort } from './memberPort.ts';
 import type { MemberSource } from './memberSource.ts';
@@ -66,7 +67,7 @@ export async function openPorts(
       open[i] ??= await openAt(numbers[i] ?? 0);
       open[i]?.hold(state === 'paused');
     } catch (error) {
-      onError(`n${i + 1} cannot reopen its port: ${(error as Error).message}`); // a socket throws nothing else
+      onError(`${memberName(i + 1)} cannot reopen its port: ${(error as Error).message}`); // a socket throws nothing else
     }
   }
 

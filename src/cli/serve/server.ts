@@ -1,4 +1,5 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
+import { memberName } from '../../base/index.ts';
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { configuredOrdinals, controlContextOf } from '../../runs/index.ts';
 import { exitErrorOf, type InlineRun, leaderInline, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
@@ -205,7 +206,7 @@ function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[])
   // The kernel also has slots for ordinals that an action only mentioned.
   const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
   const members = current.map(({ ordinal, isUp, isPaused, lastStop }) => ({
-    name: `n${ordinal}`,
+    name: memberName(ordinal),
     endpoint: endpoints[ordinal - 1],
     state: !isUp ? 'stopped' : isPaused ? 'paused' : 'running',
     term: run.hosts.get(ordinal)?.member.raft.term,
@@ -214,7 +215,7 @@ function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[])
   return {
     seed: run.kernel.scenario.seed,
     pace: cluster.pace(),
-    leader: leader === 0 ? null : `n${leader}`,
+    leader: leader === 0 ? null : memberName(leader),
     members,
     repeatableFrom: recorder.startTime() / SECOND,
   };

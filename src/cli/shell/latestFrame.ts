@@ -11,9 +11,9 @@ export interface LatestFrame {
   get(): Frame;
 }
 
-export function createLatestFrame(scenario: Scenario, members: number, names: readonly string[]): LatestFrame {
+export function createLatestFrame(scenario: Scenario, members: number): LatestFrame {
   const recording = createRecording(members, scenario);
-  const builder = createFrameBuilder(recording, names);
+  const builder = createFrameBuilder(recording);
   const pending: ReleasedOutput[] = [];
   let end = 1;
   const get = (): Frame => {

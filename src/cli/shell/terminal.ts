@@ -1,6 +1,6 @@
 /** Runs the page's console headlessly against its own inline cluster, in virtual time. */
 import { setImmediate } from 'node:timers/promises';
-import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { type Bytes, formatHex, memberName, utf8Decode, utf8Encode } from '../../base/index.ts';
 import {
   type CompletionData,
   createShell,
@@ -52,7 +52,7 @@ export interface TerminalOptions {
   readonly onDone?: (done: CommandOutput) => void;
 }
 
-const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
+const NAMES = Array.from({ length: 9 }, (_, i) => memberName(i + 1));
 /** The only client. */
 const CLIENT = 1;
 /** Virtual time before the first command, so that a leader exists. */
@@ -82,7 +82,7 @@ export class Terminal {
     this.#run = createInlineRun({ ...freshScenario(members, 1), boot: 'etcd', quotaBytes });
     const { scenario } = this.#run.kernel;
     const { epoch } = scenario;
-    this.#frame = createLatestFrame(scenario, members, NAMES);
+    this.#frame = createLatestFrame(scenario, members);
     this.#frame.add(advanceInline(this.#run, SETTLE), SETTLE);
     this.#driver = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES), {
       onAdvance: this.#frame.add,
@@ -149,7 +149,7 @@ export class Terminal {
       return { output: 'fault: this is the only console; pause a background job with kill -STOP %1\n', exit: 1 };
     for (const fault of faults) actInline(this.#run, fault);
     const count = kernel.journal.length;
-    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault), (member) => `n${member}`).done}\n`);
+    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault)).done}\n`);
     return { output: output + done.join(''), exit, isPending: () => faults.length > 0 && kernel.done < count };
   }
 

@@ -1,4 +1,5 @@
 /** Formats excused damage and undecided checks for the output of `etcdscope sim`. */
+import { memberName } from '../../base/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
 import type { ExcusedDamage, Invariant, InvariantReport } from '../../sim/index.ts';
 import { factLines } from './describeViolation.ts';
@@ -33,5 +34,5 @@ export function excusedLines(damage: ExcusedDamage): readonly string[] {
 }
 
 function describeDamage(damage: ExcusedDamage): string {
-  return ENGLISH.invariants.damage(damage, `n${damage.member}`, ENGLISH.panels.invariants.names[damage.invariant]);
+  return ENGLISH.invariants.damage(damage, memberName(damage.member), ENGLISH.panels.invariants.names[damage.invariant]);
 }

@@ -8,6 +8,6 @@ export function violationLines(violation: Violation): readonly string[] {
 }
 
 export function factLines(facts: readonly Fact[]): readonly string[] {
-  const { fact } = formatViolation(ENGLISH, (member) => `n${member}`, exactSeconds);
+  const { fact } = formatViolation(ENGLISH, exactSeconds);
   return facts.map((each) => `    ${exactSeconds(each.time)}: ${fact(each)}`);
 }

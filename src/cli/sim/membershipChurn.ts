@@ -3,7 +3,7 @@
  * crashes, pauses and partitions, under a client workload. Each action depends on the current membership, so it is drawn during the
  * run; the journal reproduces it.
  */
-import { below, chance, createPrng, type Prng, pick } from '../../base/index.ts';
+import { below, chance, createPrng, memberName, type Prng, pick } from '../../base/index.ts';
 import type { MemberInfo, UnaryRequest } from '../../engine/server/index.ts';
 import {
   type Action,
@@ -147,7 +147,7 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
       text: '',
     });
   };
-  const peerUrls = [`http://n${1 + below(prng, MAX_MEMBERS)}:2380`];
+  const peerUrls = [`http://${memberName(1 + below(prng, MAX_MEMBERS))}:2380`];
   switch (below(prng, 16)) {
     case 0:
     case 1:

@@ -2,6 +2,7 @@
  * The ShiViz format of `trace`: events with vector clocks. ShiViz requires each host's clock to start at 1 and to rise by 1, so the
  * clocks count from the start of the range.
  */
+import { memberName } from '../../base/index.ts';
 import type { SavedRun } from '../../runs/index.ts';
 import { type CausalEvent, type EventKind, SECOND } from '../../sim/index.ts';
 import type { TimeRange } from '../../view/index.ts';
@@ -43,15 +44,15 @@ export function* shivizLines(run: SavedRun, range: TimeRange, maxRows: number): 
 /** A loss is shown at the sender, because the receiver never learns of the message. */
 function hostOf(event: CausalEvent): string {
   if (event.kind === 'action') return event.action.type === 'call' ? `c${event.action.client}` : 'user';
-  if ('from' in event) return `n${event.kind === 'receive' || event.kind === 'peerReceive' ? event.to : event.from}`;
+  if ('from' in event) return memberName(event.kind === 'receive' || event.kind === 'peerReceive' ? event.to : event.from);
   if ('client' in event && (AT_CLIENT.includes(event.kind) || !('member' in event))) return `c${event.client}`;
-  return 'member' in event ? `n${event.member}` : 'user';
+  return 'member' in event ? memberName(event.member) : 'user';
 }
 
 /** Undefined for an event that sends nothing. */
 function receiverOf(event: CausalEvent): string | undefined {
-  if (event.kind === 'message' || event.kind === 'peerMessage') return `n${event.to}`;
-  if (event.kind === 'request') return `n${event.member}`;
+  if (event.kind === 'message' || event.kind === 'peerMessage') return memberName(event.to);
+  if (event.kind === 'request') return memberName(event.member);
   return event.kind === 'response' ? `c${event.client}` : undefined;
 }
 

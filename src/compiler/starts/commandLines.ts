@@ -1,5 +1,5 @@
 /** Writes a run's requests as commands: as they were typed if a console has the whole line, and otherwise from the journal. */
-import { formatHex } from '../../base/index.ts';
+import { formatHex, memberName } from '../../base/index.ts';
 import { etcdctlCommand, isAbandonedLine, shellWord } from '../../console/index.ts';
 import type { SavedConsoleTab, SavedRun } from '../../runs/index.ts';
 import { type CallAction, isFault, isPageLookUp, SECOND, type SimTime } from '../../sim/index.ts';
@@ -73,7 +73,7 @@ export function convertCommands(
 }
 
 function replaceLine({ id, peerUrls }: Extract<CallAction['request'], { type: 'memberReplace' }>, observed: ObservedRun): string {
-  return `replace n${observed.memberIds.get(formatHex(id))} ${/n\d/.exec(peerUrls.join())?.[0]}`;
+  return `replace ${memberName(observed.memberIds.get(formatHex(id)))} ${/n\d/.exec(peerUrls.join())?.[0]}`;
 }
 
 /** Omits the commands that read typed input. */
@@ -100,7 +100,7 @@ function typedCommands(
 function commandOf({ request, endpoints, timeout = ETCDCTL_TIMEOUT, login }: CallAction): string | undefined {
   const user = request.type === 'authenticate' ? request : login;
   const flags = [
-    ...(endpoints.length > 1 ? [`--endpoints=${endpoints.map((member) => `n${member}:2379`)}`] : []),
+    ...(endpoints.length > 1 ? [`--endpoints=${endpoints.map((member) => `${memberName(member)}:2379`)}`] : []),
     ...(timeout === ETCDCTL_TIMEOUT ? [] : [`--command-timeout=${durationText(timeout)}`]),
     ...(user === undefined ? [] : [`--user=${shellWord(`${user.name}:${user.password}`)}`]),
   ];
@@ -117,7 +117,7 @@ function withVariables(
   observed: ObservedRun,
   namedClients: ReadonlySet<number>,
 ): readonly LineEvent[] {
-  const variables = new Map([...observed.memberIds].map(([id, member]) => [id, `n${member}`]));
+  const variables = new Map([...observed.memberIds].map(([id, member]) => [id, memberName(member)]));
   // The shell expands nothing in single quotes, or in a here-document with a quoted delimiter.
   const idOrLiteral = new RegExp(`<<'[^]*|'[^']*'|${GENERATED_ID.source}`, 'g');
   let leases = 0;
@@ -128,7 +128,7 @@ function withVariables(
       type: 'command',
       at,
       source,
-      prompt: `${lease === undefined ? '' : `lease${leases} = `}${namedClients.has(client) ? `${clientName(client)}@` : ''}n${member}$`,
+      prompt: `${lease === undefined ? '' : `lease${leases} = `}${namedClients.has(client) ? `${clientName(client)}@` : ''}${memberName(member)}$`,
       line: line.replace(idOrLiteral, (text) => {
         const variable = variables.get(text.replace(/^0+/, ''));
         return variable === undefined ? text : `$${variable}`;

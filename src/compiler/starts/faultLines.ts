@@ -1,4 +1,5 @@
 /** Writes a journal's faults as control lines: the inverse of `faultsOfLine`. */
+import { memberName } from '../../base/index.ts';
 import { printLinks } from '../../runs/index.ts';
 import {
   type CutCause,
@@ -60,7 +61,7 @@ function linesOf(
   fault: Exclude<Fault, { readonly id: number } | FaultOf<'restore'>>,
   network: Network,
 ): string | readonly string[] {
-  const member = 'member' in fault ? `n${fault.member}` : '';
+  const member = 'member' in fault ? memberName(fault.member) : '';
   const links = 'links' in fault ? printLinks(fault.links) : undefined;
   if (links === '') return [];
   switch (fault.type) {
@@ -166,5 +167,5 @@ function targetsOf(links: Links, member: number | undefined): readonly number[] 
 }
 
 function memberList(members: readonly number[]): string {
-  return members.map((member) => `n${member}`).join();
+  return members.map(memberName).join();
 }

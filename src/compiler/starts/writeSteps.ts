@@ -1,6 +1,6 @@
 /** Writes a run's events as the YAML of a lesson's scenario and steps. */
 import { stringify } from 'yaml';
-import { deepEqual } from '../../base/index.ts';
+import { deepEqual, memberName } from '../../base/index.ts';
 import { parseEtcdctlLine, quoteWord } from '../../console/index.ts';
 import { isObject, type MarkText, NETWORK_PRESETS, type SavedRun, stopsOf, writeRun, zonedPresetOf } from '../../runs/index.ts';
 import { MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
@@ -52,9 +52,9 @@ export function writeScenario(
 
 /** Whether each member whose ordinal is in the text is a founding one, or is started by one of the events. */
 function hasMembers(text: string, { scenario }: SavedRun, events: readonly RecordedEvent[]): boolean {
-  const isStarted = (member: string) =>
-    events.some((event) => event.type === 'control' && event.line.startsWith(`start n${member}`));
-  return (text.match(/\d/g) ?? []).every((member) => Number(member) <= scenario.members || isStarted(member));
+  const isStarted = (member: number) =>
+    events.some((event) => event.type === 'control' && event.line.startsWith(`start ${memberName(member)}`));
+  return (text.match(/\d/g) ?? []).map(Number).every((member) => member <= scenario.members || isStarted(member));
 }
 
 /** @param leaders the leader at each stop (0: none), if the lesson has been played */
@@ -92,7 +92,7 @@ export function writeSteps(
       const hasSubject = hasMembers(`${of}${show?.member}`, run, events.slice(0, i));
       const stop = hasSubject ? event.stop : { ...event.stop, of: undefined, show: show && { view: show.view } };
       const step = stopLines(stop, deepEqual(draw, drawn) ? undefined : draw, next !== undefined && 'line' in next);
-      if (leader !== undefined && namesMember(event, run)) add(`  - expect: leader() == ${leader && `n${leader}`}`);
+      if (leader !== undefined && namesMember(event, run)) add(`  - expect: leader() == ${leader && memberName(leader)}`);
       add(...step, '');
       drawn = draw;
       isInDo = false;
@@ -123,7 +123,7 @@ function withTimeout(command: CommandEvent, events: readonly RecordedEvent[], { 
 
 function stopLines(stop: StopEvent['stop'], draw: unknown, hasAction: boolean): readonly string[] {
   const { of, show } = stop;
-  const shown = show?.member === undefined ? show?.view : { view: show.view, member: `n${show.member}` };
+  const shown = show?.member === undefined ? show?.view : { view: show.view, member: memberName(show.member) };
   const options = Object.entries({ of, show: shown, draw }).flatMap(([key, value]) =>
     value ? [`    ${key}: ${flow(value)}`] : [],
   );

@@ -1,5 +1,6 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
 
+import { memberName } from '../../base/index.ts';
 import { isUnsimulatedPort } from '../program/endpointAddress.ts';
 import type { Hint, HostFeature } from '../program/hints.ts';
 import { baseName } from '../program/interpretEffects.ts';
@@ -120,8 +121,10 @@ function hintForRemote(name: string, { member, commands }: RemoteCommand): Hint 
 function directCommand([name = '', ...args]: readonly string[], member: number | undefined): string {
   const quoted = args.map(quoteWord);
   const needsEndpoint = member !== undefined && isEtcdctl(name) && !args.some((arg) => arg.startsWith('--endpoints'));
-  const line = [canonicalProgramName(name), ...(needsEndpoint ? [`--endpoints=n${member}:2379`] : []), ...quoted].join(' ');
-  return member === undefined ? line : line.replace(/(?:localhost|127\.0\.0\.1)(?=:2379)/g, `n${member}`);
+  const line = [canonicalProgramName(name), ...(needsEndpoint ? [`--endpoints=${memberName(member)}:2379`] : []), ...quoted].join(
+    ' ',
+  );
+  return member === undefined ? line : line.replace(/(?:localhost|127\.0\.0\.1)(?=:2379)/g, memberName(member));
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Adds facts from the frame to a hint: why a request failed, the outcome of a write, who leads, whether a key exists now. */
-import { quoteGo, utf8Decode } from '../../base/index.ts';
+import { memberName, quoteGo, utf8Decode } from '../../base/index.ts';
 import {
   type CallFrame,
   diagnoseRequest,
@@ -72,7 +72,7 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       return leader?.health === 'up' && leader.role === 'leader' ? { ...hint, leader: leader.name } : hint;
     }
     case 'notHere':
-      return { ...hint, addresses, member: addresses.includes(endpointOf(`n${hint.member}`)) ? hint.member : undefined };
+      return { ...hint, addresses, member: addresses.includes(endpointOf(memberName(hint.member))) ? hint.member : undefined };
     case 'noFile':
       return { ...hint, addresses };
     case 'faultInstead': {
@@ -80,11 +80,12 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       const absent = hint.lines[0]
         ?.split(' ')[1]
         ?.match(/\d/g)
-        ?.find((ordinal) => !names.includes(`n${ordinal}`));
+        ?.map(Number)
+        .find((ordinal) => ordinal > names.length);
       const members = new RegExp(`[\\d,]*${absent}[\\d,]*`);
       return absent === undefined
         ? hint
-        : { ...hint, absent: `n${absent}`, lines: hint.lines.map((line) => line.replace(members, 'N')) };
+        : { ...hint, absent: memberName(absent), lines: hint.lines.map((line) => line.replace(members, 'N')) };
     }
     case 'nothingFound': {
       const { range, revision } = hint;

@@ -2,6 +2,7 @@
  * Runs a command as `docker exec NAME` would, by rewriting its addresses. A container is given as the words of `locateContainer`:
  * the tool, then the candidates for its name. No words mean no container.
  */
+import { memberName } from '../../base/index.ts';
 import type { CommandOptions } from '../commands/commandHelpers.ts';
 import { membersIn } from '../parse/memberNames.ts';
 import type { Program } from '../program/effects.ts';
@@ -26,12 +27,12 @@ export function* inContainer(
   const env = ETCDCTL_ENDPOINTS ? options.env : others;
   const { member } = hintForContainer(container, options);
   if (member === 0) return yield* start({ ...options, env });
-  const own = endpointOf(`n${member}`);
+  const own = endpointOf(memberName(member));
   const resolve = (endpoint: string): string => {
     // The scheme stays, because the connection's TLS mode decides whether `https://` reaches a member.
     const address = resolveLoopback(endpoint.replace(/^https:/i, 'http:'), own);
     const [named] = bareEndpoint(address)?.endsWith(':2379') ? membersIn([address], container[0]) : [];
-    return named === undefined ? endpoint : `${/^https?:\/\//i.exec(endpoint)?.[0] ?? ''}${endpointOf(`n${named}`)}`;
+    return named === undefined ? endpoint : `${/^https?:\/\//i.exec(endpoint)?.[0] ?? ''}${endpointOf(memberName(named))}`;
   };
   const resolved = <T extends object>(value: T): T =>
     'endpoints' in value && Array.isArray(value.endpoints) ? { ...value, endpoints: value.endpoints.map(resolve) } : value;

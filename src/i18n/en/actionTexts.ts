@@ -1,4 +1,5 @@
 /** The types of an action's texts, and what they are formatted from. */
+import { memberName } from '../../base/index.ts';
 import type { ActionDescription } from '../../view/index.ts';
 import type { NamePlace, Names } from './clientName.ts';
 
@@ -72,7 +73,7 @@ export function nameFaults(
 ): { readonly named: readonly string[]; readonly more: number } {
   const named = faults.slice(0, NAMED_FAULTS).map((fault) => {
     const texts = actions[fault.is];
-    const subject = subjectOf(fault, { member: (member) => `n${member}`, client: String });
+    const subject = subjectOf(fault, { member: memberName, client: String });
     return texts.active?.(subject) ?? texts.done(subject);
   });
   return { named, more: faults.length - named.length };

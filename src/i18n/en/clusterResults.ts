@@ -1,6 +1,7 @@
 /**
  * The wording of the results of commands about the cluster: `endpoint`, `member`, `move-leader`, `defrag`, `alarm` and the rest.
  */
+import { memberName } from '../../base/index.ts';
 import type { CommandResult, EndpointReport } from '../../view/index.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 
@@ -17,7 +18,7 @@ export function describeCluster(result: ClusterResult, member: string): ResultWo
     case 'members':
       return describeMembers(result, member);
     case 'leaderMoved':
-      return ['OK', result.leader === undefined ? 'The leadership has moved.' : `n${result.leader} became the leader.`];
+      return ['OK', result.leader === undefined ? 'The leadership has moved.' : `${memberName(result.leader)} became the leader.`];
     case 'alarms': {
       const { alarms, isCleared } = result;
       if (alarms.length === 0) return ['no alarm', 'No alarm was active.'];
@@ -32,7 +33,7 @@ export function describeCluster(result: ClusterResult, member: string): ResultWo
 /** The facts that both languages word. `nameless` stands for an address without a member. */
 export function summarizeReports(reports: readonly EndpointReport[], nameless: string) {
   const names = (test: (report: EndpointReport) => unknown) => [
-    ...new Set(reports.filter(test).map(({ member }) => (member === 0 ? nameless : `n${member}`))),
+    ...new Set(reports.filter(test).map(({ member }) => (member === 0 ? nameless : memberName(member)))),
   ];
   const passed = reports.filter(({ failure }) => failure === undefined);
   const failures = reports.flatMap(({ failure }) => (typeof failure === 'object' ? failure : []));
@@ -99,7 +100,7 @@ const HASHES = { match: 'their hashes matched', differ: 'their hashes differed',
 
 function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
   const { request, voters, learners, changed, isLearner, awaitsStart } = result;
-  const name = changed === undefined ? 'A member' : `n${changed}`;
+  const name = changed === undefined ? 'A member' : memberName(changed);
   const majority = `${Math.floor(voters / 2) + 1} of ${voters}`;
   const note = `${awaitsStart ? `${name} had not started yet. ` : ''}${learners > 0 && !isLearner ? 'A learner has no vote.' : ''}`;
   if (request === 'memberList') {

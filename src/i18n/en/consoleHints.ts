@@ -1,4 +1,5 @@
 /** Console hints shown beside an error or an empty result: the cause and what to try, in one or two short sentences. */
+import { memberName } from '../../base/index.ts';
 import { joinRich, propose, type RichText, rich } from '../richText/proposals.ts';
 
 /** Alternatives to shell constructs that the console does not support. */
@@ -92,7 +93,7 @@ export const consoleHints = {
   ignoredContainer: (member: number) =>
     member === 0
       ? 'Containers are not simulated: the name is ignored, and the command runs in this console. etcdctl chooses its member with --endpoints.'
-      : `Containers are not simulated: the command runs in this console, with n${member} as localhost and as the default endpoint.`,
+      : `Containers are not simulated: the command runs in this console, with ${memberName(member)} as localhost and as the default endpoint.`,
   ignoredFlags: (names: readonly string[]) =>
     `${names.join(', ')} ${names.length === 1 ? 'is accepted, but its effect is' : 'are accepted, but their effects are'} not simulated.`,
   timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT has no effect here. Use --command-timeout.',

@@ -1,4 +1,5 @@
 /** Messages for the counterexample search in the lab. */
+import { memberName } from '../../base/index.ts';
 import type { Stall, StallCause } from '../../runs/index.ts';
 import { list } from './lists.ts';
 
@@ -7,14 +8,14 @@ const actions = (count: number) => `${count} ${count === 1 ? 'action' : 'actions
 
 function stallCause(cause: StallCause): string {
   if (cause.type === 'olderEntry')
-    return `The leader, n${cause.leader}, never commits past entry ${cause.index}, because that entry is from an older term (${cause.term}).`;
+    return `The leader, ${memberName(cause.leader)}, never commits past entry ${cause.index}, because that entry is from an older term (${cause.term}).`;
   const [a, b] = cause.pair;
   const reason = {
     keptVotes: 'each keeps its vote from an earlier term',
     equalLogs: 'their logs are equal, and each demands a newer one',
-    crossedLogs: `n${a.member} has the later last term (${a.term} > ${b.term}), and n${b.member} the longer log (${b.index} > ${a.index})`,
+    crossedLogs: `${memberName(a.member)} has the later last term (${a.term} > ${b.term}), and ${memberName(b.member)} the longer log (${b.index} > ${a.index})`,
   }[cause.type];
-  return `n${a.member} and n${b.member} refuse each other’s votes because ${reason}.`;
+  return `${memberName(a.member)} and ${memberName(b.member)} refuse each other’s votes because ${reason}.`;
 }
 
 export const counterexampleSearch = {
@@ -36,7 +37,7 @@ export const counterexampleSearch = {
   found: (tries: number, count: number, members: number) =>
     `Found a counterexample after ${schedules(tries)}: ${actions(count)} on ${members} members.`,
   stuck: ({ members, cause }: Stall) =>
-    `Stuck: ${list(members.map((member) => `n${member}`))} are a connected majority, but no put commits for 30 election timeouts.${cause === undefined ? '' : ` ${stallCause(cause)}`}`,
+    `Stuck: ${list(members.map(memberName))} are a connected majority, but no put commits for 30 election timeouts.${cause === undefined ? '' : ` ${stallCause(cause)}`}`,
   notFound: (tries: number) => `No counterexample in ${schedules(tries)}. That does not prove that there is none.`,
   cancelled: (tries: number) => `Cancelled after ${schedules(tries)}.`,
   failed: (error: string) => `The search stopped because of a bug in etcdscope: ${error}`,

@@ -1,4 +1,5 @@
 /** Chinese wording of the results of commands about the cluster. */
+import { memberName } from '../../base/index.ts';
 import { type ClusterResult, summarizeReports } from '../en/clusterResults.ts';
 import type { ResultOfType, ResultWording } from '../en/results.ts';
 
@@ -11,7 +12,7 @@ export function describeCluster(result: ClusterResult, member: string): ResultWo
     case 'members':
       return describeMembers(result, member);
     case 'leaderMoved':
-      return ['OK', result.leader === undefined ? 'Leader 已转移。' : `n${result.leader} 成为 Leader。`];
+      return ['OK', result.leader === undefined ? 'Leader 已转移。' : `${memberName(result.leader)} 成为 Leader。`];
     case 'alarms': {
       const alarms = result.alarms.join('、');
       if (alarms === '') return ['无告警', '查询时没有告警。'];
@@ -57,7 +58,7 @@ const HASHES = { match: '哈希值一致', differ: '哈希值不一致', apart: 
 
 function describeMembers(result: ResultOfType<'members'>, member: string): ResultWording {
   const { request, voters, learners, changed, isLearner, awaitsStart } = result;
-  const name = changed === undefined ? '一个节点' : `n${changed} `;
+  const name = changed === undefined ? '一个节点' : `${memberName(changed)} `;
   const majority = `${voters} 个节点中的 ${Math.floor(voters / 2) + 1} 个`;
   const note = `${awaitsStart ? `${name}当时还没有启动。` : ''}${learners > 0 && !isLearner ? 'Learner 没有投票权。' : ''}`;
   if (request === 'memberList') {

@@ -1,5 +1,6 @@
 /** Chinese messages for the console hints shown beside an error or an empty result. */
 
+import { memberName } from '../../base/index.ts';
 import type { consoleHints as english } from '../en/consoleHints.ts';
 import { joinRich, propose, rich } from '../richText/proposals.ts';
 
@@ -83,7 +84,7 @@ export const consoleHints: typeof english = {
   ignoredContainer: (member) =>
     member === 0
       ? '这里不模拟容器：容器名已忽略，命令直接在当前终端执行。etcdctl 可用 --endpoints 指定节点。'
-      : `这里不模拟容器：命令直接在当前终端执行，localhost 和默认 endpoint 都指向 n${member}。`,
+      : `这里不模拟容器：命令直接在当前终端执行，localhost 和默认 endpoint 都指向 ${memberName(member)}。`,
   ignoredFlags: (names) => `这里接受 ${names.join('、')}，但不模拟其效果。`,
   timeoutVariable: 'ETCDCTL_COMMAND_TIMEOUT 在这里不生效，请用 --command-timeout。',
   peerPort: '这里不模拟 peer 端口（2380）和监控端口（2381），连不上不代表节点或链路有故障。请用 2379 端口。',

@@ -1,17 +1,18 @@
 /** Chinese messages for the counterexample search in the lab. */
+import { memberName } from '../../base/index.ts';
 import type { StallCause } from '../../runs/index.ts';
 import type { counterexampleSearch as english } from '../en/counterexampleSearch.ts';
 
 function stallCause(cause: StallCause): string {
   if (cause.type === 'olderEntry')
-    return `条目 ${cause.index} 来自旧任期（任期 ${cause.term}），Leader n${cause.leader} 的提交一直停在它之前。`;
+    return `条目 ${cause.index} 来自旧任期（任期 ${cause.term}），Leader ${memberName(cause.leader)} 的提交一直停在它之前。`;
   const [a, b] = cause.pair;
   const reason = {
     keptVotes: '它们都还保留着旧任期的投票',
     equalLogs: '两者日志相同，却都要求对方的日志比自己的新',
-    crossedLogs: `两者中 n${a.member} 最后一个条目的任期更大（${a.term} > ${b.term}），而 n${b.member} 的日志更长（${b.index} > ${a.index}）`,
+    crossedLogs: `两者中 ${memberName(a.member)} 最后一个条目的任期更大（${a.term} > ${b.term}），而 ${memberName(b.member)} 的日志更长（${b.index} > ${a.index}）`,
   }[cause.type];
-  return `n${a.member} 和 n${b.member} 互相拒绝投票，因为${reason}。`;
+  return `${memberName(a.member)} 和 ${memberName(b.member)} 互相拒绝投票，因为${reason}。`;
 }
 
 export const counterexampleSearch: typeof english = {
@@ -31,7 +32,7 @@ export const counterexampleSearch: typeof english = {
   actionsLeft: (count) => `${count} 个操作`,
   found: (tries, count, members) => `尝试 ${tries} 个故障序列后找到反例：${members} 节点集群，${count} 个操作。`,
   stuck: ({ members, cause }) =>
-    `卡住：${members.map((member) => `n${member}`).join('、')} 构成多数派且互相连通，但经过 30 个选举超时仍没有 put 提交。${cause === undefined ? '' : stallCause(cause)}`,
+    `卡住：${members.map(memberName).join('、')} 构成多数派且互相连通，但经过 30 个选举超时仍没有 put 提交。${cause === undefined ? '' : stallCause(cause)}`,
   notFound: (tries) => `尝试了 ${tries} 个故障序列，没有找到反例。这不能证明反例不存在。`,
   cancelled: (tries) => `已取消，共尝试 ${tries} 个故障序列。`,
   failed: (error) => `etcdscope 内部出错，搜索已停止：${error}`,

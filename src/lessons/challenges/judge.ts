@@ -43,7 +43,7 @@ export class Judge {
   /** @param recording the attempt's trace from time 0, which may grow between calls of {@link advance} */
   constructor(challenge: Challenge, recording: Recording) {
     this.#challenge = challenge;
-    this.#frames = createFrameBuilder(recording, []);
+    this.#frames = createFrameBuilder(recording);
     this.judgedUntil = challenge.run.end;
     const { goal, always, impossibleAfter, missed } = challenge;
     for (const text of [goal, always, impossibleAfter, ...missed.map(({ when }) => when)]) {

@@ -4,6 +4,7 @@
  * in `view/fold/faults/`.
  */
 
+import { memberName } from '../../base/index.ts';
 import { type Fault, isStart } from '../../sim/index.ts';
 import { CLIENT_FAULTS } from './families/clients.ts';
 import { LIFECYCLE_FAULTS } from './families/lifecycle.ts';
@@ -32,6 +33,6 @@ export const FAULT_ROWS = Object.entries(FAULTS) as readonly (readonly [Fault['t
 /** Why the fault cannot be applied to the cluster as it is now; undefined if it can. */
 export function refusalOf(fault: Fault, context: FaultContext): FaultText | undefined {
   if (isStart(fault) && context.destroyed?.includes(fault.member))
-    return { en: `the machine of n${fault.member} is destroyed`, zh: `n${fault.member} 所在的机器已损毁` };
+    return { en: `the machine of ${memberName(fault.member)} is destroyed`, zh: `${memberName(fault.member)} 所在的机器已损毁` };
   return FAULT_ROWS.find(([type]) => type === fault.type)?.[1].refuse?.(fault, context);
 }

@@ -76,7 +76,7 @@ export interface Scenario extends SwitchFields {
   readonly quotaBytes?: number;
   /** Link bandwidth in bytes per second. It applies to snapshots only, because other messages are small. */
   readonly bandwidth: number;
-  /** 'explorer': n1 at n1:2379, …; 'loopback': m1 at 127.0.0.1:23719, … as recorded sessions have it. */
+  /** What etcd reports. 'explorer': n1 at n1:2379, …; 'loopback': m1 at 127.0.0.1:23719, … as recorded sessions have it. */
   readonly naming: 'explorer' | 'loopback';
   /** The members' client ports on 127.0.0.1, by ordinal - 1. Omitted: the addresses that `naming` gives. */
   readonly clientPorts?: readonly number[];

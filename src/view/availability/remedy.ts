@@ -1,4 +1,5 @@
 /** Finds the smallest sets of repairs after which a request is served. The quorum card and the console's hints advise them. */
+import { memberName } from '../../base/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionDescription, ActiveFault } from '../frame/faultTypes.ts';
 import type { MemberFrame } from '../frame/frame.ts';
@@ -82,7 +83,7 @@ function describeChoices(choices: readonly Faults[]): { readonly starts: readonl
   const isPause = ({ description }: ActiveFault) => description.is === 'pause';
   const startsOf = (faults: Faults, needed = faults.length): Starts => ({
     verb: !faults.some(isPause) ? 'start' : faults.every(isPause) ? 'resume' : 'either',
-    members: faults.map(({ description }) => `n${description.members[0]}`),
+    members: faults.map(({ description }) => memberName(description.members[0])),
     count: needed,
   });
   const starts = [startsOf(always.filter((fault) => !isPause(fault))), startsOf(always.filter(isPause)), startsOf(optional, count)];

@@ -3,6 +3,7 @@
  * difference.
  */
 
+import { memberName } from '../../base/index.ts';
 import { hasLink, isFailedStart } from '../../sim/index.ts';
 import {
   absenceOf,
@@ -79,7 +80,7 @@ export function compareCluster(
   const faultsEnd = listed.findLastIndex(({ call }) => call === undefined) + 1;
   const changes: readonly (ChangeData | false | undefined)[] = [
     ...listed.slice(0, faultsEnd).map((action) => withEffect(action, before, frame)),
-    forced && { type: 'newCluster', member: `n${forced.member}`, lost: forced.lost },
+    forced && { type: 'newCluster', member: memberName(forced.member), lost: forced.lost },
     isJoint && !before.isJoint && { type: 'joint' },
     membershipChange(before, facts, frame),
     ...pairs.map(({ member, old, now }) => leadershipEnd(frame, member, old, now)),
@@ -274,7 +275,7 @@ function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: C
 
 function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, config }: Frame): ChangeData | false {
   const namesIn = (ordinals: readonly number[], ...others: readonly (readonly number[])[]) =>
-    ordinals.filter((ordinal) => !others.flat().includes(ordinal)).map((ordinal) => `n${ordinal}`);
+    ordinals.filter((ordinal) => !others.flat().includes(ordinal)).map(memberName);
   const added = namesIn(after.voters, before.voters);
   const learners = namesIn(after.learners, before.learners);
   const removed = namesIn([...before.voters, ...before.learners], after.voters, after.learners);

@@ -4,7 +4,7 @@
  * has stopped.
  */
 
-import { cloneChunks } from '../../base/index.ts';
+import { cloneChunks, memberName } from '../../base/index.ts';
 import {
   AnswerRow,
   AppendRow,
@@ -120,7 +120,13 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       // Other rules last, and may drop any number of messages.
       const kind = fold.flights.get(row.ref)?.kind;
       if (kind === undefined || context.actions.get(MessageFaultRow.order(row))?.type !== 'dropNext') return;
-      addChange(fold, { type: 'dropped', message: MESSAGE_TYPE_OF[kind], from: `n${row.a}`, members: [`n${row.b}`], others: 0 });
+      addChange(fold, {
+        type: 'dropped',
+        message: MESSAGE_TYPE_OF[kind],
+        from: memberName(row.a),
+        members: [memberName(row.b)],
+        others: 0,
+      });
       break;
     }
     case ROW_KIND.copy:

@@ -1,4 +1,5 @@
 /** Lists what entries do when the first member applies them, the restart of leases, and the members that apply entries late. */
+import { memberName } from '../../base/index.ts';
 import {
   ApplyRow,
   type ChangeNote,
@@ -30,7 +31,7 @@ export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context
     if (entry === undefined || isWorkloadCall(entry.call)) continue;
     const timer = isLeaseRevoke(entry) ? state.leases.get(entry.key) : undefined;
     if (timer !== undefined && state.leases.delete(timer.id) && entry.call === 0) {
-      const clock = machineOf(fold.faults.machines, timer.leader).clock.rate > 1 && { fastClock: `n${timer.leader}` };
+      const clock = machineOf(fold.faults.machines, timer.leader).clock.rate > 1 && { fastClock: memberName(timer.leader) };
       addChange(fold, { type: 'leaseExpired', count: 1, lease: timer.id, index, changes: summarizeKeys(changes), ...clock });
     }
     if (entry.kind === 'compact' && entry.call === 0) addChange(fold, { type: 'autoCompacted', revision: Number(entry.key) });
@@ -81,7 +82,7 @@ export function startLeaseTimer(fold: Fold, { term }: FoldedMember, row: Row): v
   const others = last?.type === 'leasesRestarted' ? last : undefined;
   if (others !== undefined) state.found = state.found.slice(0, -1);
   const seconds = others === undefined || others.seconds === left ? left : undefined;
-  addChange(fold, { type: 'leasesRestarted', leader: `n${row.a}`, count: (others?.count ?? 0) + 1, seconds });
+  addChange(fold, { type: 'leasesRestarted', leader: memberName(row.a), count: (others?.count ?? 0) + 1, seconds });
 }
 
 /** After lost entries or a new cluster, indexes are used again. */
@@ -101,7 +102,7 @@ export function replicaChanges({ fold, isLate, time }: Instant): readonly Change
   const oldData: number[] = [];
   state.cluster.members.forEach(({ presence }, i) => {
     const { snapshotsInstalled: snapshots, isWiped } = fold.members[i] as FoldedMember; // there is one for every slot
-    const members = [`n${i + 1}`];
+    const members = [memberName(i + 1)];
     if (presence === 'absent' || isWiped) {
       state.replicas[i] = { applied: 0 };
       return;

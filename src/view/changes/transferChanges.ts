@@ -1,5 +1,5 @@
 /** Follows a leadership transfer until the successor is elected or the transfer has failed. Thesis §3.10. */
-import { deepEqual } from '../../base/index.ts';
+import { deepEqual, memberName } from '../../base/index.ts';
 import { MESSAGE_CODE, type Row, SendRow } from '../../sim/index.ts';
 import { modelOf, statusOf } from '../availability/index.ts';
 import { type Fold, type FoldContext, isFormer } from '../fold/state.ts';
@@ -16,7 +16,7 @@ export function beginTransfer(fold: Fold, row: Row, context: FoldContext): boole
   if (successor === 0) return false;
   const state = fold.changeState;
   const earlier = state.cluster.transfer;
-  const transfer: OpenTransfer = { from: `n${row.a}`, to: `n${successor}`, term: row.term };
+  const transfer: OpenTransfer = { from: memberName(row.a), to: memberName(successor), term: row.term };
   if (deepEqual(earlier, transfer)) return false;
   if (earlier !== undefined && earlier.to !== transfer.to) addChange(fold, failureOf(earlier, 'failed'));
   state.cluster = { ...state.cluster, transfer };

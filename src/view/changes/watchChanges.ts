@@ -1,4 +1,5 @@
 /** Follows each typed watch: the changes in its range, the events that its client receives, and its connection. */
+import { memberName } from '../../base/index.ts';
 import { rangeContains } from '../../engine/kv/index.ts';
 import { type ChangeNote, ReceiveRow, type Row } from '../../sim/index.ts';
 import { updateCall } from '../fold/calls.ts';
@@ -61,7 +62,7 @@ export function noteConnection(fold: Fold, call: CallFrame, isResponse: boolean)
   const { client, watch } = call;
   if (watch === undefined || watch.isBroken !== isResponse || (isResponse && call.answer !== undefined)) return;
   update(fold, call, { isBroken: !isResponse, hasResumed: isResponse });
-  const at = { client, member: `n${call.member}` };
+  const at = { client, member: memberName(call.member) };
   if (isResponse) addChange(fold, { type: 'watchResumed', ...at, revision: watch.nextRevision });
   else if (!fold.faults.isolatedClients.includes(client) && call.answer !== undefined)
     addChange(fold, { type: 'watchBroken', ...at });
@@ -103,7 +104,7 @@ export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {
       });
     } else if (watch.awaitedSince !== undefined && isLate(watch.awaitedSince, cause !== 'behind' || lacksAppends(fold, call))) {
       update(fold, call, { awaitedSince: undefined, isBehind: true, ...(!watch.isBehind && { late: 0 }) });
-      changes.push({ type: 'watchMissed', client, member: `n${call.member}`, cause });
+      changes.push({ type: 'watchMissed', client, member: memberName(call.member), cause });
     }
   }
   return changes;

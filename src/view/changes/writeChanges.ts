@@ -1,5 +1,6 @@
 /** Follows the entry of a command's write, until it is lost or every member has it. */
 
+import { memberName } from '../../base/index.ts';
 import { AppendRow, isWorkloadCall, type Row } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
 import type { OpenWrite } from '../fold/changeState.ts';
@@ -54,7 +55,7 @@ export function noteOverwrite(fold: Fold, member: FoldedMember, row: Row, contex
   // A snapshot truncates the log too, but the committed entries live on in it.
   let first = row.index;
   while (isUncommitted && logTerm(member.log, first) === logTerm(fold.committed, first)) if (++first > logEnd(member.log)) return;
-  const overwrite = { members: [`n${row.a}`], index: first, term: member.term };
+  const overwrite = { members: [memberName(row.a)], index: first, term: member.term };
   const byCall = new Map<number, NamedWrite>();
   for (let index = first; isUncommitted && index <= logEnd(member.log); index++) {
     const entry = entryText(texts, logTerm(member.log, index), index);
@@ -131,6 +132,6 @@ function replicasOf(
     call,
     write,
     count: members.length - lacking.length,
-    members: lacking.map((ordinal) => `n${ordinal}`),
+    members: lacking.map(memberName),
   };
 }

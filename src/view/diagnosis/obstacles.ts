@@ -2,6 +2,7 @@
  * Finds the fact that keeps a member from serving requests, if one fact does. Partial loss and single message types are named as
  * faults instead.
  */
+import { memberName } from '../../base/index.ts';
 import {
   canCommit,
   configOf,
@@ -44,7 +45,7 @@ export function obstacleOf(
   if (cause !== undefined && (cause.claims.length > 0 || quorum === undefined)) return { type: 'election', cause, isChange };
   if (quorum !== undefined) return { type: 'quorum', ...quorum };
   if (!reachesQuorum(frame, member)) return { type: 'fsync', blocked };
-  const followed = frame.members[member.leader - 1]?.name ?? '';
+  const followed = memberName(member.leader);
   return blocked.includes(followed) ? { type: 'fsync', blocked: [followed] } : undefined;
 }
 

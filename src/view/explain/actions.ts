@@ -1,5 +1,6 @@
 /** Explains a fault or repair that caused no listed change. It describes the target's state, or repeats the toast's text. */
 
+import { memberName } from '../../base/index.ts';
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -51,6 +52,6 @@ function explainDropped(frame: Frame, at: number): Finding | undefined {
   if (first === undefined) return undefined;
   const message = MESSAGE_TYPE_OF[first.kind];
   const alike = dropped.filter(({ from, kind }) => from === first.from && MESSAGE_TYPE_OF[kind] === message);
-  const members = [...new Set(alike.map((flight) => `n${flight.to}`))].sort();
-  return { activity: { type: 'dropped', message, from: `n${first.from}`, members, others: dropped.length - alike.length } };
+  const members = [...new Set(alike.map((flight) => memberName(flight.to)))].sort();
+  return { activity: { type: 'dropped', message, from: memberName(first.from), members, others: dropped.length - alike.length } };
 }

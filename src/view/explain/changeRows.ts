@@ -1,5 +1,6 @@
 /** The list of changes as the page shows it. Each row says what was true at its time. */
 
+import { memberName } from '../../base/index.ts';
 import { PAGE_CLIENT } from '../../sim/index.ts';
 import { MAX_CHANGES, ONE_ACTION } from '../changes/changeList.ts';
 import { textsOf } from '../fold/state.ts';
@@ -94,7 +95,8 @@ function isStartAfterAdd({ action, at }: Change & ActionChange, changes: readonl
     if (change.type === 'membership') return [...change.added, ...change.learners];
     return change.type === 'action' && change.memberRequest?.type === 'memberReplace' ? [change.memberRequest.added] : [];
   };
-  const isAdded = (change: Change) => at - change.at < within && at >= change.at && addedBy(change).includes(`n${action.members}`);
+  const isAdded = (change: Change) =>
+    at - change.at < within && at >= change.at && addedBy(change).includes(action.members.map(memberName).join());
   return action.is === 'start' && changes.some(isAdded);
 }
 
@@ -189,7 +191,7 @@ function resultActivity(result: CommandResult, frame: Frame): ClusterActivity {
   const { timing, callIndex } = frame;
   const { type, request, client, member, call } = result;
   if (type === 'failed' && request === 'watch' && result.error === 'no leader' && callIndex.byCall.get(call)?.watch !== undefined)
-    return { type: 'watchCanceled', client, member: `n${member}` };
+    return { type: 'watchCanceled', client, member: memberName(member) };
   if (type === 'failed')
     return { type: 'result', result: { ...result, typed: result.typed ?? overtakenCommand(frame, call, result.at) } };
   const elapsed = result.at - result.begunAt;

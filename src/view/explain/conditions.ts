@@ -2,6 +2,7 @@
  * Reads conditions from the frame, for the headline and for Now. A condition holds at the playhead, and is never looked up in the
  * list of changes.
  */
+import { memberName } from '../../base/index.ts';
 import { watchObstacleOf } from '../changes/watchChanges.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { Frame } from '../frame/frame.ts';
@@ -59,7 +60,7 @@ export function explainLateWatches(frame: Frame, only?: number): readonly Findin
     if (state !== 'open' || !watch?.isBehind || client !== (only ?? client)) return [];
     return {
       activity: { type: 'watchBehind', client, count: watch.awaited + watch.unread },
-      why: { type: 'watchObstacle', member: `n${member}`, cause: watchObstacleOf(frame.faults, frame.clusterFacts, call) },
+      why: { type: 'watchObstacle', member: memberName(member), cause: watchObstacleOf(frame.faults, frame.clusterFacts, call) },
     };
   });
 }

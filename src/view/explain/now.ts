@@ -1,5 +1,6 @@
 /** Computes the "Now" section below the list of changes, which states the conditions that hold at the playhead. */
 
+import { memberName } from '../../base/index.ts';
 import { isWorkloadCall } from '../../sim/index.ts';
 import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
@@ -67,7 +68,7 @@ export function nowOf(frame: Frame): Now {
           claims: claimTolerance(tolerance),
         }
       : undefined,
-    oldData: frame.oldData.map((ordinal) => `n${ordinal}`),
+    oldData: frame.oldData.map(memberName),
     clients: clients.flatMap((activity) => (activity ? { activity, owner: ownerOf(frame, activity) } : [])),
     writes: lostWriteOf(frame) !== undefined ? 'lost' : isInQuestion && isSafe ? 'kept' : undefined,
     areLeasesStopped: frame.leases.length > 0 && isSafe && frame.members.every(({ role }) => role !== 'leader'),

@@ -3,7 +3,7 @@
  * applied. The log is plain data, and part of a checkpoint. The index is rebuilt from it.
  */
 
-import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../../base/index.ts';
+import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks, memberName } from '../../base/index.ts';
 import type { WatchResponse } from '../../engine/server/index.ts';
 import {
   BootRow,
@@ -83,7 +83,7 @@ export function logCalls(
     if (each.type !== 'end' || call === undefined) continue;
     open.delete(each.call);
     const response = 'response' in each.outcome ? each.outcome.response : undefined;
-    if (response?.type === 'status') log.memberNames.set(response.header.memberId, `n${call.member}`);
+    if (response?.type === 'status') log.memberNames.set(response.header.memberId, memberName(call.member));
     if (response && 'members' in response) for (const member of response.members) log.memberNames.set(member.id, hostOf(member));
     chunkPush(log.ended, endCall(call, each.outcome, each.time));
   }

@@ -1,7 +1,7 @@
 /**
  * Builds a frame from the fold alone. `../frameBuilder.ts` adds the recording's tables, and reuses the parts that have not changed.
  */
-import { cloneChunks } from '../../base/index.ts';
+import { cloneChunks, memberName } from '../../base/index.ts';
 import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumOf } from '../frame/quorum.ts';
 import { createCallIndex } from './callLog.ts';
@@ -32,7 +32,7 @@ export function frameOfFold(fold: Fold, time: number, context: FoldContext): Fra
   return {
     ...NO_TABLES,
     ...{ time, cut, linkCutAt, linkRestoredAt, walls, faults, highestCommitIndex, committed, losses, newCluster, config },
-    members: fold.members.slice(0, fold.count).map((member, i) => memberFrame(member, i + 1, `n${i + 1}`, fold, context)),
+    members: fold.members.slice(0, fold.count).map((member, i) => memberFrame(member, i + 1, fold, context)),
     flights: [...fold.flights.values()],
     calls: [...fold.calls.values()],
     operations: fold.operations,
@@ -56,11 +56,11 @@ export function countedConfig(config: ConfigFrame, { unsafe }: FoldContext): Con
   return unsafe.includes('half-is-quorum') ? { ...config, isHalfQuorum: true } : config;
 }
 
-export function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: Fold, context: FoldContext): MemberFrame {
+export function memberFrame(member: FoldedMember, ordinal: number, fold: Fold, context: FoldContext): MemberFrame {
   const { config } = fold;
   return {
     ordinal,
-    name,
+    name: memberName(ordinal),
     health: member.health,
     role: member.role,
     term: member.term,

@@ -2,6 +2,7 @@
  * Records when each phase of a request or an election begins. The fold keeps the open requests, the latest ended ones, and each
  * member's latest campaign. Every new version also goes into the table that all frames share.
  */
+import { memberName } from '../../base/index.ts';
 import {
   AnswerRow,
   type CallAction,
@@ -156,9 +157,18 @@ function campaignAfter(fold: Fold, before: ElectionOperation | undefined, { kind
   const phase = CAMPAIGN_PHASES[member.role];
   const term = member.term + Number(phase === 'preVote');
   // A transfer of leadership needs no timeout. Thesis §3.10.
-  const isTransfer = phase === 'vote' && fold.changeState.cluster.transfer?.to === `n${a}`;
+  const isTransfer = phase === 'vote' && fold.changeState.cluster.transfer?.to === memberName(a);
   const starts = { ...(!isTransfer && { timeout: time }), [phase]: time };
-  const fresh = { type: 'election', id: `n${a} ${time}`, version: 0, member: a, term, begunAt: time, phase, starts } as const;
+  const fresh = {
+    type: 'election',
+    id: `${memberName(a)} ${time}`,
+    version: 0,
+    member: a,
+    term,
+    begunAt: time,
+    phase,
+    starts,
+  } as const;
   if (kind === ROW_KIND.send) {
     // A pre-candidate that times out again keeps its role and term, so only its requests show the new attempt.
     if (phase !== 'preVote' || before?.askedAt === time) return undefined;

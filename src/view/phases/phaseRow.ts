@@ -1,4 +1,5 @@
 /** Describes one operation at the playhead as a row of phases, with the count of its majority. */
+import { memberName } from '../../base/index.ts';
 import { isCounted, ownConfig } from '../availability/index.ts';
 import { explainCommand } from '../explain/clientRequests.ts';
 import { situationOf } from '../explain/leadership.ts';
@@ -139,7 +140,7 @@ function electionRow(frame: Frame, election: ElectionOperation): PhaseRowData {
     );
   }
   const phases = phasesOf(frame, election).map((each) => ({ ...each, counts: votesIn(each.phase) }));
-  return { id, subject: `n${member}`, status: electionStatusOf(frame, election), phases, current, decidedAt: starts.leader };
+  return { id, subject: memberName(member), status: electionStatusOf(frame, election), phases, current, decidedAt: starts.leader };
 }
 
 /** The last phase lasts until the winner's first messages have arrived. */

@@ -1,5 +1,6 @@
 /** Gives the row and the headline at a phase that the user has chosen, whatever else happens at that time. */
 
+import { memberName } from '../../base/index.ts';
 import { ownerOf } from '../explain/changeRows.ts';
 import { explainCommand } from '../explain/clientRequests.ts';
 import { explainElection } from '../explain/election.ts';
@@ -46,7 +47,7 @@ export function explainVisit(frame: Frame, { id, phase }: PhaseVisit, usual: Exp
 }
 
 function electionReason(frame: Frame, { member }: ElectionOperation, phase: OperationPhase): Rationale | undefined {
-  if (phase === 'timeout') return { type: 'timedOut', member: `n${member}` };
+  if (phase === 'timeout') return { type: 'timedOut', member: memberName(member) };
   if (phase !== 'leader') return explainElection(frame, frame.members.slice(member - 1, member))?.why;
   const won = frame.changeList.findLast((change) => change.type === 'elected');
   return won && wonVotesOf(won);

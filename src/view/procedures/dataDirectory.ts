@@ -2,7 +2,7 @@
  * The files of a data directory at the prompt. Those of a restored one hold the snapshot and the flags; all others are empty
  * placeholders.
  */
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, memberName } from '../../base/index.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 
 /** Contents by absolute path; null for a directory. */
@@ -30,7 +30,7 @@ export interface RestoredDirectory extends RestoreRecord {
 export const DEFAULT_INITIAL_CLUSTER = 'default=http://localhost:2380';
 
 export function dataDirectoryOf(member: number): string {
-  return `${HOME_DIRECTORY}/n${member}.etcd`;
+  return `${HOME_DIRECTORY}/${memberName(member)}.etcd`;
 }
 
 /** The ordinal of the machine with this peer URL; 0 if there is none. */

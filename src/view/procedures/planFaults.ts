@@ -1,5 +1,5 @@
 /** Translates the starts, stops and wipes of a manual challenge into the kernel's actions, given the operator's files. */
-import { fail, ok, type Result } from '../../base/index.ts';
+import { fail, memberName, ok, type Result } from '../../base/index.ts';
 import { type Fault, isStart, restoredClusterOf, type Scenario } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { listedMembers, problemsOf, restoredMembers } from './checkRestore.ts';
@@ -16,7 +16,7 @@ export interface FaultPlan {
 
 /** Exists while a restored member has been started and waits for the others. The kernel does not know of it yet. */
 export function pidFileOf(member: number): string {
-  return `/run/etcd-n${member}.pid`;
+  return `/run/etcd-${memberName(member)}.pid`;
 }
 
 /** @param faults those of one line, which all have the same type */
@@ -42,7 +42,7 @@ export function planFaults(
   const restored = restoredMembers(files);
   const others = members.filter((member) => !restored.has(member));
   const incomplete = others.find((member) => files.has(`${dataDirectoryOf(member)}/${DB_FILE}`));
-  if (incomplete !== undefined) return fail(procedureHint('incomplete', [], `n${incomplete}.etcd`));
+  if (incomplete !== undefined) return fail(procedureHint('incomplete', [], `${memberName(incomplete)}.etcd`));
 
   const started = [...restored].filter(([member]) => members.includes(member) || files.has(pidFileOf(member)));
   const [, directory] = started[0] ?? [];

@@ -1,4 +1,5 @@
 /** Hints about data directories, starts and restores. They are a variant of the console's `Hint`, so autosave stores them. */
+import { memberName } from '../../base/index.ts';
 import type { Action } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { hasData, machineAt } from './dataDirectory.ts';
@@ -61,7 +62,10 @@ export function memberAddHints(
 ): readonly ProcedureHint[] {
   const ordinal = peerUrls.map(machineAt).find((each) => each > 0);
   if (ordinal === undefined) return [procedureHint('noMachine', [], peerUrls.join(','))];
-  return [startHint(frame, pending, ordinal), ...(name === `n${ordinal}` ? [] : [procedureHint('otherName', [ordinal], name)])];
+  return [
+    startHint(frame, pending, ordinal),
+    ...(name === memberName(ordinal) ? [] : [procedureHint('otherName', [ordinal], name)]),
+  ];
 }
 
 /** Says whether the machine of an added member is being started. */

@@ -1,5 +1,6 @@
 /** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
 
+import { memberName } from '../../base/index.ts';
 import {
   activeLeaders,
   canLead,
@@ -42,7 +43,7 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
     faults: remedies.length === 0 ? memberFaultsOf(model, isAvailable) : [],
     claims: claimNoCommit(model, frame.members),
     call: call === undefined ? undefined : stuckCall(call),
-    endpoint: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
+    endpoint: memberName(call?.member),
   };
 }
 

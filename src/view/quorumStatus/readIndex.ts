@@ -1,4 +1,5 @@
 /** Quorum status of a linearizable read (ReadIndex) that waits for the leader to confirm its leadership. */
+import { memberName } from '../../base/index.ts';
 import { claimConfirmation, modelOf } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { stuckCall } from './blocked.ts';
@@ -17,7 +18,7 @@ export function readIndexStatus(frame: Frame, leader: MemberFrame): QuorumStatus
   if (call === undefined) return undefined;
   const phase = phaseInFlight(frame, call.member);
   if (phase === undefined) return undefined;
-  const member = frame.members[call.member - 1]?.name ?? '';
+  const member = memberName(call.member);
   const claims = claimConfirmation(modelOf(frame), leader);
   return { type: 'read', call: stuckCall(call), leader: leader.name, member, phase, others: frame.quorum - 1, claims };
 }

@@ -1,4 +1,5 @@
 /** Finds the committed writes that wipes have lost. */
+import { memberName } from '../../base/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import { shortKey, shortValue } from '../frame/keyChanges.ts';
 import type { CommittedLoss } from '../frame/logTypes.ts';
@@ -33,7 +34,7 @@ export function lostWriteOf(frame: Frame): LostWrite | undefined {
   return undefined;
 }
 
-export function describeLoss({ callIndex, members }: Frame, { from, to, since, wiped }: CommittedLoss): LostWrite | undefined {
+export function describeLoss({ callIndex }: Frame, { from, to, since, wiped }: CommittedLoss): LostWrite | undefined {
   const { changesAt } = tablesAt(callIndex.tables, CLUSTER, since - 1);
   const writes = Array.from({ length: to - from + 1 }, (_, i) => changesAt.get(from + i)?.at(-1) ?? []).flat();
   const last = writes.at(-1);
@@ -45,6 +46,6 @@ export function describeLoss({ callIndex, members }: Frame, { from, to, since, w
     key: shortKey(last.key),
     bytes: last.bytes ?? last.key,
     value: last.value === undefined ? undefined : shortValue(last.value),
-    wiped: wiped.map((ordinal) => members[ordinal - 1]?.name ?? ''),
+    wiped: wiped.map(memberName),
   };
 }

@@ -1,6 +1,6 @@
 /** Finds where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 
-import { unreachable } from '../../base/index.ts';
+import { memberName, unreachable } from '../../base/index.ts';
 import { guarantees, modelOf, statusOf } from '../availability/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
@@ -15,10 +15,9 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
   const isCutOff = frame.faults.isolatedClients.includes(call.client);
   if (endpoint === undefined || isCutOff) return { type: 'notConnected', isCutOff };
   const { name: member, appliedIndex: applied } = endpoint;
-  const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   // Once the call has ended, its result reports the loss, and this state says where the write had stopped.
   if (!isWithheld && phase.type === 'appended' && call.state === 'open' && !hasStopped(endpoint) && cannotBeCommitted(frame, call))
-    return { type: 'lost', member, leader: nameOf(phase.leader), index: call.index, term: call.term };
+    return { type: 'lost', member, leader: memberName(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
   if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };
   // A process that has booted since the request arrived does not have it.
@@ -45,15 +44,21 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
     case 'lost':
     case 'dropped': {
       const status = phase.type === 'forwarded' ? deliveryOf(frame, phase) : phase.type;
-      return { type: 'forwarded', member: nameOf(phase.from), to: nameOf(phase.to), status };
+      return { type: 'forwarded', member: memberName(phase.from), to: memberName(phase.to), status };
     }
     case 'appended':
       if (callFateOf(frame, call) !== 'committed')
-        return { type: guarantees({ frame }, 'olderEntries') ? 'appended' : 'uncommitted', member, leader: nameOf(phase.leader) };
+        return {
+          type: guarantees({ frame }, 'olderEntries') ? 'appended' : 'uncommitted',
+          member,
+          leader: memberName(phase.leader),
+        };
       return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
     case 'readIndex':
       if (isInFaultySync(frame, endpoint)) return { type: 'readBlocked', member };
-      return endpoint.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(endpoint.leader) };
+      return endpoint.leader === 0
+        ? { type: 'noLeader', member }
+        : { type: 'readIndex', member, leader: memberName(endpoint.leader) };
     case 'apply':
       return applied < phase.index ? { type: 'readApply', member, index: phase.index, applied } : undefined;
     default:

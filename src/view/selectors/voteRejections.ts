@@ -1,5 +1,6 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
 
+import { memberName } from '../../base/index.ts';
 import { guarantees } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { Refusal, VoteRejection } from '../frame/missingVotes.ts';
@@ -36,7 +37,7 @@ function overdueCause({ timing }: Frame, refusal: Refusal): 'fsync' | 'ticks' | 
 /** Replaces ordinals with names. `group` has all refusals that the sentence covers, if several voters follow the same leader. */
 export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: Refusal, group = [refusal]): VoteRejection {
   const { at: _, voter, isAnswered, ...facts } = refusal;
-  const names = { voter: nameOf(frame, voter), candidate: candidate.name };
+  const names = { voter: memberName(voter), candidate: candidate.name };
   switch (facts.type) {
     case 'newerLog':
       return { ...facts, ...names, type: guarantees({ frame }, 'logComparison') ? 'newerLog' : 'comparedLogs' };
@@ -45,7 +46,7 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
         ...facts,
         ...names,
         type: guarantees({ frame }, 'voteReset') ? 'voted' : 'hasVote',
-        vote: nameOf(frame, facts.vote),
+        vote: memberName(facts.vote),
       };
     case 'laterTerm':
       return { ...facts, ...names };
@@ -53,16 +54,12 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
       if (facts.leader === voter) return { type: 'leads', ...names };
       return {
         type: 'hearsLeader',
-        voters: group.map((each) => nameOf(frame, each.voter)),
-        leader: nameOf(frame, facts.leader),
+        voters: group.map((each) => memberName(each.voter)),
+        leader: memberName(facts.leader),
         ...names,
         ago: Math.max(...group.map((each) => (each.type === 'hearsLeader' ? each.ago : 0))),
         overdue: group.some((each) => overdueCause(frame, each) === 'ticks') ? 'ticks' : overdueCause(frame, refusal),
         isAnswered,
       };
   }
-}
-
-function nameOf(frame: Frame, ordinal: number): string {
-  return frame.members[ordinal - 1]?.name ?? '';
 }

@@ -1,6 +1,6 @@
 /** Writes sequence events as a Mermaid `sequenceDiagram`. Mermaid has no time axis, so a message is placed where it was sent. */
 
-import { replaceControlChars } from '../../base/index.ts';
+import { memberName, replaceControlChars } from '../../base/index.ts';
 import { ordinalsUpTo } from '../../sim/index.ts';
 import type { FlightKind } from '../frame/frame.ts';
 import type { Lane, SequenceEvent } from './events.ts';
@@ -44,7 +44,7 @@ export function* mermaidLines(
   for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);
   const clients = [...lanes].filter((lane) => lane < 0).sort((a, b) => b - a);
   const members = [...lanes].filter((lane) => lane > 0).sort((a, b) => a - b);
-  const allMembers = `n${members[0]},n${members.at(-1)}`;
+  const allMembers = `${memberName(members[0])},${memberName(members.at(-1))}`;
   yield 'sequenceDiagram';
   for (const lane of clients) yield `  actor ${participantOf(lane)} as ${escapeText(labels.client(-lane))}`;
   for (const lane of members) yield `  participant ${participantOf(lane)}`;
@@ -61,7 +61,7 @@ export function* mermaidLines(
 }
 
 function participantOf(lane: Lane): string {
-  return lane < 0 ? `c${-lane}` : `n${lane}`;
+  return lane < 0 ? `c${-lane}` : memberName(lane);
 }
 
 /** A response is dotted, and a lost message ends in a cross. */

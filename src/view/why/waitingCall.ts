@@ -1,4 +1,5 @@
 /** Finds where a client's request waits, and what keeps it there. */
+import { memberName } from '../../base/index.ts';
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import { deliveryOf, requestStateOf } from '../selectors/requestState.ts';
 import { type ClusterState, type StatusReasons, termAt } from './clusterState.ts';
@@ -71,7 +72,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const writePhase = entry ? 'appended' : proposal && 'forwarded';
   // The frame has no calls of the workload, and no state for a request that bypasses Raft.
   const ofWrite = open === undefined && !firstCommit(history) ? writePhase : undefined;
-  const reason: Reason = { type: 'waits', state: waits ?? { type: 'noLeader', member: `n${member}` } };
+  const reason: Reason = { type: 'waits', state: waits ?? { type: 'noLeader', member: memberName(member) } };
   if (waits?.type === 'committed' || waits?.type === 'readApply') {
     const cause = firstCommit(history) ?? find('readConfirmed');
     if (state.commit >= waits.index) return orObstacle(reason, undefined, cause);
@@ -149,7 +150,7 @@ function forwardStatus(
   const status = deliveryOf(cluster.model.frame, forward);
   const forwarding: Reason = {
     type: 'waits',
-    state: { type: 'forwarded', member: `n${forward.from}`, to: `n${forward.to}`, status },
+    state: { type: 'forwarded', member: memberName(forward.from), to: memberName(forward.to), status },
   };
   return { reasons: [forwarding, ...(inactive?.reasons ?? [])], cause: inactive?.cause ?? forward };
 }

@@ -3,6 +3,7 @@
  * (`src/workers/mainThread/traceBuffer.ts`) and the action sender (`src/workers/mainThread/actionSender.ts`).
  */
 
+import { memberName } from '../../base/index.ts';
 import { memberAt } from '../../console/index.ts';
 import type { InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
@@ -41,9 +42,10 @@ export function openPageRun(
   const { scenario } = setup;
   // Includes members that have yet to join.
   const addresses = Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1));
-  const names = addresses.map(({ name }) => name);
+  const names = addresses.map((_, i) => memberName(i + 1));
+  const etcdNames = addresses.map(({ name }) => name);
   const clock = createClock();
-  const trace = createTraceBuffer(setup, names, clock);
+  const trace = createTraceBuffer(setup, clock);
   const { recording, frameBuilder, history, movePlayhead, seekTo, pause, pauseAtMark, stepBack } = trace;
   const journal: JournalEntry[] = [];
   const { state, publish, update } = trace.publisher;
@@ -72,7 +74,7 @@ export function openPageRun(
     resumed: setup.resumed,
     live: () => recording.live,
     act: (action, isAutomatic) => perform([action], undefined, isAutomatic),
-    ordinalOf: (endpoint) => memberAt(endpoint, names),
+    ordinalOf: (endpoint) => memberAt(endpoint, names) || memberAt(endpoint, etcdNames),
     memberAdded({ peerUrls }) {
       // Start the new member immediately if its peer URL belongs to a simulated machine.
       const ordinal = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));

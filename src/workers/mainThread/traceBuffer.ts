@@ -61,11 +61,10 @@ export interface TraceBuffer {
   hasMoved(): boolean;
 }
 
-/** @param names the names of all possible members, by ordinal - 1 */
-export function createTraceBuffer(setup: RunSetup, names: readonly string[], clock: Clock): TraceBuffer {
+export function createTraceBuffer(setup: RunSetup, clock: Clock): TraceBuffer {
   const { members } = setup.scenario;
   const recording = createRecording(members, setup.scenario);
-  const frameBuilder = createFrameBuilder(recording, names);
+  const frameBuilder = createFrameBuilder(recording);
   const history = createTimelineBuilder(members);
   let preview: { readonly base: Frame; readonly waiting: RunState['waiting']; readonly frame: Frame } | undefined;
   function drawnFrameIn({ atLive, waiting: held, previewed }: RunState): Frame {

@@ -138,7 +138,6 @@ function openPage(run: Run) {
       cancelPending: () => false,
     },
     run: () => run,
-    name: (member) => `n${member}`,
     dispatch(_, actions, undo) {
       if (run.actAll(actions)) inverse = undo;
     },

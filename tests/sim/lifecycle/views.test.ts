@@ -26,7 +26,7 @@ function framesOf({ history, released }: PlayedCase): (time?: number) => Frame {
   const recording = createRecording(3);
   const { now } = history.run.kernel;
   for (const output of released) record(recording, { ...output, rows: packRows(output.rows) }, now);
-  const builder = createFrameBuilder(recording, ['n1', 'n2', 'n3']);
+  const builder = createFrameBuilder(recording);
   return (time = now - 1) => project(builder, time);
 }
 

@@ -66,7 +66,7 @@ test('every choice gets its verdict, and a wrong one the missed rules with the n
           (each) => messages.storeExercises.misconceptions[each],
         ),
         ...missed.map((rule) => ruleName(messages, rule)),
-        ...uses.map((use) => explainUse(messages, member, use, (each) => `n${each}`).full),
+        ...uses.map((use) => explainUse(messages, member, use).full),
       ];
       for (const text of expected) expect(verdict).toContain(renderToStaticMarkup(text));
     }

@@ -11,8 +11,6 @@ import { SWITCH_TABLE } from '../../../src/ui/components/unsafe/switchTable.ts';
 import { MYSTERIES } from '../../../src/ui/learn/lab/mystery/mysteries.ts';
 import { brokenUse, type Decision, decisionOf, firstBrokenDecision, nextStep, rulesRemovedBy } from '../../../src/view/index.ts';
 
-const nameOf = (member: number) => `n${member}`;
-
 function replay({ scenario, journal, end }: SavedRun) {
   const history = createHistory(scenario);
   replayHistory(history, journal, end);
@@ -43,7 +41,7 @@ test('the numbers have no gap or duplicate, and released links keep their switch
 test('the answer to a PreVote is not called a vote', async () => {
   const sentences = replay((await loadLabRun('commit-old-term-entries')).run)
     .decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'preVote'))
-    .flatMap(({ member, uses }) => uses.flatMap((use) => [en, zh].map((texts) => explainUse(texts, member, use, nameOf).full)))
+    .flatMap(({ member, uses }) => uses.flatMap((use) => [en, zh].map((texts) => explainUse(texts, member, use).full)))
     .join();
   expect(sentences).toContain('n3 rejected n1’s request:');
   expect(sentences).not.toMatch(/for a vote|its vote\b|no vote:|投票请求|没有投票给|选票/);
@@ -77,7 +75,7 @@ describe.each(MYSTERIES)('%s', async (name) => {
     for (const decision of replay(run).decisions) {
       expect(explainPick(en, decision)).toMatch(brokenUse(decision) ? /^This decision breaks/ : /^Not the bug/);
       const sentences = [en, zh].flatMap((messages) =>
-        decision.uses.map((use) => explainUse(withNeutralRules(messages), decision.member, use, nameOf)),
+        decision.uses.map((use) => explainUse(withNeutralRules(messages), decision.member, use)),
       );
       expect(JSON.stringify(sentences)).not.toMatch(
         /anyway|although|despite|up to date|stepping down|votedFor stayed|尽管|够新|却/,

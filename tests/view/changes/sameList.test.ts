@@ -6,7 +6,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { below, createPrng, pack, pick, unpack } from '../../../src/base/index.ts';
-import { MEMBER_NAMES } from '../../../src/cli/sim/claims/moments.ts';
 import { ENGLISH, formatChangeRow, formatNow, loadMessages } from '../../../src/i18n/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, packRows, type Scenario, SECOND } from '../../../src/sim/index.ts';
 import {
@@ -37,7 +36,7 @@ const LANGUAGES = [ENGLISH, await loadMessages('zh')];
 const UNTAUGHT =
   /quorum|voter|pre-?vote|ReadIndex|no-op|\backs?\b|index|a snapshot|joint|steps? down|\bticks?\b|proposal|election timeout|Figure 2|votedFor|索引|快照|联合共识|选举超时|提案/i;
 
-const createView = (scenario: Scenario) => createFrameBuilder(createRecording(scenario.members, scenario), MEMBER_NAMES);
+const createView = (scenario: Scenario) => createFrameBuilder(createRecording(scenario.members, scenario));
 
 function listOf(frame: Frame) {
   const { changeList, oldData, leases } = frame;

@@ -32,7 +32,7 @@ it('each use has a label, and one sentence that names the member; each vote, tru
       for (const use of uses)
         for (const messages of [ENGLISH, zh]) {
           rules.add(use.rule);
-          const { short, full } = explainUse(messages, member, use, (each) => `n${each}`);
+          const { short, full } = explainUse(messages, member, use);
           if (short.length > MAX_SHORT_LENGTH || /^$|[.。]$|undefined/.test(short)) problems.add(short);
           if (!full.includes(`n${member}`) || !/[.。]$/.test(full) || /\. |。.|undefined|NaN| {2}/.test(full)) problems.add(full);
         }

@@ -17,7 +17,7 @@ test.each([
   for (const text of [
     ...EVENTS.map((event) => formatEvent(messages, event)),
     mermaidLabels(messages).client(WORKLOAD_CLIENT),
-    ...diagramLabels(messages, []).lane(-WORKLOAD_CLIENT),
+    ...diagramLabels(messages).lane(-WORKLOAD_CLIENT),
   ])
     expect(text).toMatch(name);
 });

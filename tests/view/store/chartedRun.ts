@@ -65,7 +65,7 @@ export interface ChartOptions extends Partial<StoreWindow> {
 export function startChartedRun(seed = 1) {
   const scenario = { ...freshScenario(3, seed), electionTimeouts: { 1: [10], 2: [17], 3: [19] } };
   const run = createInlineRun(scenario);
-  const builder = createFrameBuilder(createRecording(3, scenario), ['n1', 'n2', 'n3']);
+  const builder = createFrameBuilder(createRecording(3, scenario));
   const history = createHistory(scenario, { onRelease: (released) => checkReleased(monitor, released), onCheckpoint() {} });
   const monitor = createMonitor(history.run);
   const notifications: ClientNotification[] = [];

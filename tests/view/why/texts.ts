@@ -3,6 +3,6 @@ import { ENGLISH, formatWhy, type Messages, type WhyTexts } from '../../../src/i
 import { zh } from '../../../src/i18n/zh/index.ts';
 import { formatClock } from '../../../src/ui/core/format/formatTime.ts';
 
-const textsIn = (messages: Messages): WhyTexts => formatWhy(messages, (member) => `n${member}`, formatClock);
+const textsIn = (messages: Messages): WhyTexts => formatWhy(messages, formatClock);
 
 export const TEXTS = { en: textsIn(ENGLISH), zh: textsIn(zh) };

@@ -46,7 +46,7 @@ function play(from?: Checkpoint) {
   const writer = createCheckpointWriter(SCENARIO, from, (output) => released.push(output));
   const hash = replayHistory(writer.history, JOURNAL.slice(from?.done), END);
   const recording = createRecording(3, SCENARIO);
-  const frames = createFrameBuilder(recording, ['n1', 'n2', 'n3']);
+  const frames = createFrameBuilder(recording);
   const timeline = createTimelineBuilder(3);
   if (from !== undefined)
     restoreRecording(frames, timeline, readCheckpoint(from).page().view, JOURNAL.slice(0, from.done), from.at);

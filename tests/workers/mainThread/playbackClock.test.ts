@@ -16,7 +16,7 @@ import {
   tickClock,
 } from '../../../src/workers/mainThread/playbackClock.ts';
 
-const base = createFrameBuilder(createRecording(3), ['n1', 'n2', 'n3']).frame;
+const base = createFrameBuilder(createRecording(3)).frame;
 const member = { ...base.members[0], health: 'up', role: 'follower', leader: 1, timerAt: 5_000_000 } as Frame['members'][number];
 
 /** All members hear n1: mode 'idle'. */

@@ -79,9 +79,7 @@ export function checkSeed(seed: number, plan: ClaimsPlan = drawPlan(seed)): Seed
 }
 
 function candidatesOf(frame: Frame, run: InlineRun): readonly Candidate[] {
-  const activeFaults = activeFaultsOf(frame).map(
-    ({ description }) => formatAction(ENGLISH, description, (member) => `n${member}`).active,
-  );
+  const activeFaults = activeFaultsOf(frame).map(({ description }) => formatAction(ENGLISH, description).active);
   const parts = { headline: JSON.stringify(explain(frame)), 'quorum card': JSON.stringify(quorumStatusOf(frame)) };
   const distinct = new Map(claimsOf(frame).map((claim) => [JSON.stringify(claim), claim]));
   return [...distinct].map(([key, claim]) => {

@@ -1,5 +1,5 @@
 /** Draws etcdctl commands about keys, leases, watches, locks and elections, and runs them as the page's consoles do. */
-import { below, between, chance, createPrng, formatHex, type Prng, pick } from '../../../base/index.ts';
+import { below, between, chance, createPrng, formatHex, memberName, type Prng, pick } from '../../../base/index.ts';
 import { type CollectedRun, collectRun, etcdctl, memberAt, pausable } from '../../../console/index.ts';
 import {
   actInline,
@@ -46,7 +46,7 @@ export function createRandomConsoles(run: InlineRun): RandomConsoles {
     const target = pausable(callers.of(client));
     callers.of(client).onPause((isPaused) => (isPaused ? target.pause() : target.resume()));
     const members = shuffled(prng, kernel.members).slice(0, pick(prng, [1, 1, 3]));
-    const program = etcdctl(line.split(' '), { env: {}, endpoints: members.map(({ ordinal }) => `n${ordinal}:2379`) });
+    const program = etcdctl(line.split(' '), { env: {}, endpoints: members.map(({ ordinal }) => `${memberName(ordinal)}:2379`) });
     const command = collectRun(program, target, line.startsWith('txn') ? drawTxn(prng) : '', false);
     commands.set(client, [...(commands.get(client) ?? []), command]);
   }

@@ -2,7 +2,7 @@
  * Draws what happens in a seed of `sim --claims`: a workload, and one, two or many kinds of disturbance. These are the faults of
  * Chaos, the faults that it leaves out, and membership changes.
  */
-import { below, between, chance, createPrng, type Prng, pick } from '../../../base/index.ts';
+import { below, between, chance, createPrng, memberName, type Prng, pick } from '../../../base/index.ts';
 import type { MemberInfo, UnaryRequest } from '../../../engine/server/index.ts';
 import {
   type Action,
@@ -196,7 +196,7 @@ function change(
     const { membership, places } = run.kernel;
     const slot = Math.min(MAX_MEMBERS, Math.max(...places.values()) + 1);
     const member = membership.members.find(({ isLearner }) => wantsLearner && isLearner) ?? pick(prng, membership.members);
-    return [callAt(run, leaderInline(run) || 1, toRequest(member, [`http://n${slot}:2380`]), 5 * SECOND, 1)];
+    return [callAt(run, leaderInline(run) || 1, toRequest(member, [`http://${memberName(slot)}:2380`]), 5 * SECOND, 1)];
   };
 }
 

@@ -1,5 +1,5 @@
 /** Plays a seed of `sim --claims`, and stops at random moments with the run and the page's frame of the same instant. */
-import { below, between, chance, createPrng, pick } from '../../../base/index.ts';
+import { below, between, chance, createPrng, memberName, pick } from '../../../base/index.ts';
 import {
   actInline,
   advanceInline,
@@ -20,7 +20,7 @@ import { drawScenario } from './drawScenario.ts';
 import { drawDisturbances, drawSteps, END, START } from './drawSteps.ts';
 import { electionTimeoutOf, MAX_ROWS } from './fork.ts';
 
-export const MEMBER_NAMES: readonly string[] = ordinalsUpTo(MAX_MEMBERS).map((ordinal) => `n${ordinal}`);
+export const MEMBER_NAMES: readonly string[] = ordinalsUpTo(MAX_MEMBERS).map(memberName);
 
 /** Both are valid until the next moment. The run has no scheduled actions, so a fork of it keeps its faults. */
 export interface Moment {
@@ -62,7 +62,7 @@ export function* momentsOf({ scenario, disturbances }: ClaimsPlan, count: number
 export function followRun(run: InlineRun, onReleased?: (released: ReleasedOutput) => void): (until: SimTime) => Frame {
   const { scenario } = run.kernel;
   const recording = createRecording(scenario.members, scenario);
-  const frameBuilder = createFrameBuilder(recording, MEMBER_NAMES);
+  const frameBuilder = createFrameBuilder(recording);
   return (until) => {
     const released = advanceInline(run, until);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);

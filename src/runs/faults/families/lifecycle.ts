@@ -1,4 +1,5 @@
 /** Member lifecycle faults: a graceful shutdown, deleting its data directory, a start with one of etcd's flags, and a restore. */
+import { memberName } from '../../../base/index.ts';
 import { BYTES } from '../../notation/sharedShapes.ts';
 import { flag, integer, pattern } from '../../validation/scalars.ts';
 import { defaultField, MEMBER_FIELD, MEMBERS_FIELD, optionalField, requiredField, UNLIMITED } from '../row/fields.ts';
@@ -23,7 +24,7 @@ export const LIFECYCLE_FAULTS: FaultDefinitions<'shutdown' | 'wipe' | 'startExis
       ),
     ],
     refuse: ({ member }, { isRunning }) =>
-      isRunning(member) ? undefined : { en: `n${member} is not running`, zh: `n${member} 没有在运行` },
+      isRunning(member) ? undefined : { en: `${memberName(member)} is not running`, zh: `${memberName(member)} 没有在运行` },
   },
   wipe: {
     key: 'wipe',
@@ -95,6 +96,6 @@ function startWith(type: 'startExisting' | 'forceNewCluster', flag: string, help
 
 function refuseIfRunning({ member }: { readonly member: number }, { isRunning }: FaultContext): FaultText | undefined {
   return isRunning(member)
-    ? { en: `n${member} is running; stop it first`, zh: `n${member} 正在运行，请先关闭它或让它宕机` }
+    ? { en: `${memberName(member)} is running; stop it first`, zh: `${memberName(member)} 正在运行，请先关闭它或让它宕机` }
     : undefined;
 }

@@ -1,4 +1,5 @@
 /** Faults of a member's process: crash, restart, pause, resume, and triggered and chosen election timeouts. */
+import { memberName } from '../../../base/index.ts';
 import { MEMBER_FIELD, MEMBERS_FIELD, requiredField } from '../row/fields.ts';
 import { lineForm, MEMBER, MEMBERS, MEMBERS_OR_REMOVED } from '../row/operands.ts';
 import { type FaultDefinitions, forEachMember } from '../row/row.ts';
@@ -64,9 +65,12 @@ export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'r
       }),
     ],
     refuse({ member }, { isRunning, leader }) {
-      if (!isRunning(member)) return { en: `n${member} is not running`, zh: `n${member} 没有在运行` };
+      if (!isRunning(member)) return { en: `${memberName(member)} is not running`, zh: `${memberName(member)} 没有在运行` };
       if (member !== leader) return undefined;
-      return { en: `n${member} is the leader, which has no election timer`, zh: `n${member} 是 Leader，没有选举定时器` };
+      return {
+        en: `${memberName(member)} is the leader, which has no election timer`,
+        zh: `${memberName(member)} 是 Leader，没有选举定时器`,
+      };
     },
   },
 };

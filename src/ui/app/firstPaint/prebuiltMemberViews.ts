@@ -12,8 +12,7 @@ export const BLANK_RUN_VIEW = { members: viewsOf(0) };
 function viewsOf(time: number): readonly MemberView[] {
   const recording = createRecording(DEFAULT_RUN.members);
   record(recording, PREBUILT_BATCH, PREBUILT_BATCH.now);
-  const names = Array.from({ length: DEFAULT_RUN.members }, (_, i) => `n${i + 1}`);
-  const frameBuilder = createFrameBuilder(recording, names);
+  const frameBuilder = createFrameBuilder(recording);
   const frame: Frame = time === 0 ? frameBuilder.frame : project(frameBuilder, time);
   return frame.members.map((member) => memberView(frame, member, { key: '', miniCells: 0, shaded: false, roleText: () => '' }));
 }

@@ -3,7 +3,7 @@
  * the console, against a member that can answer.
  */
 
-import { formatHex, type Id64 } from '../../../base/index.ts';
+import { formatHex, type Id64, memberName } from '../../../base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
 import { betterEndpoint, freeSlot, type RequestRequirement, reconfigAllowedAt } from '../../../view/index.ts';
 import { type Action, PAGE_CLIENT, type Run } from '../../../workers/index.ts';
@@ -43,7 +43,6 @@ interface RequestDependencies {
   readonly run: () => Run;
   readonly pageState: PageStateStore;
   readonly scheduler: Scheduler;
-  readonly name: (member: number) => string;
   readonly showError: (text: LocalizedText) => void;
   /** Records a request that cannot be undone because it is in the Raft log. */
   readonly recordIrreversible: (text: LocalizedText) => void;
@@ -58,7 +57,6 @@ export function createClusterRequests({
   run,
   pageState,
   scheduler,
-  name,
   showError,
   recordIrreversible,
   announce,
@@ -132,7 +130,7 @@ export function createClusterRequests({
         (outcome) => {
           if (run() !== currentRun) return;
           const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
-          const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
+          const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${memberName(member)}:2380`));
           if (found === undefined) showError((messages) => messages.chrome.noResponse);
           else onFound(found.id, endpoints);
         },
@@ -149,7 +147,7 @@ export function createClusterRequests({
     },
     runCommand: (line) => submitToConsole(line, { type: 'any' }),
     send(client, request, onSent, onReply) {
-      const endpoints = [...bestEndpointsFor({ type: 'any' }), `${name(1)}:2379`];
+      const endpoints = [...bestEndpointsFor({ type: 'any' }), `${memberName(1)}:2379`];
       const { id } = run()
         .target(client, 'user')
         .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, onReply);
@@ -161,17 +159,19 @@ export function createClusterRequests({
         showError((messages) => messages.stage.reason.full);
         return;
       }
-      const to = `n${slot}`;
+      const to = memberName(slot);
       submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (messages) =>
         isLearner ? messages.chrome.addedLearner(to) : messages.chrome.addedMember(to),
       );
     },
     promote(member) {
-      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.chrome.promoted(name(member))));
+      withId(member, (id) =>
+        submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.chrome.promoted(memberName(member))),
+      );
     },
     remove(member) {
       withId(member, (id) =>
-        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.chrome.removed(name(member))),
+        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.chrome.removed(memberName(member))),
       );
     },
     replace(member) {
@@ -185,7 +185,7 @@ export function createClusterRequests({
         const endpoints = [...bestEndpointsFor(need), ...others];
         const before = run().state().waiting;
         const isForbidden = watchGuard();
-        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
+        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://${memberName(slot)}:2380`] };
         run()
           .target(PAGE_CLIENT, 'user')
           .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
@@ -198,7 +198,7 @@ export function createClusterRequests({
             showRefusal(reason, need);
           });
         if (isForbidden()) return;
-        const text: LocalizedText = (messages) => messages.chrome.replaced(name(member), `n${slot}`);
+        const text: LocalizedText = (messages) => messages.chrome.replaced(memberName(member), memberName(slot));
         recordIrreversible(text);
         announce(before, text, undefined);
       });
@@ -206,7 +206,7 @@ export function createClusterRequests({
     transferLeadership(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
       withId(member, (id) =>
-        submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.chrome.movedLeader(name(member))),
+        submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.chrome.movedLeader(memberName(member))),
       );
     },
   };

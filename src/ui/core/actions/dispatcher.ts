@@ -16,7 +16,6 @@ export type UndoCaveat = keyof Messages['chrome']['undoCaveats'];
 export interface Dispatcher {
   /** The current run. */
   readonly run: () => Run;
-  readonly name: (member: number) => string;
   /** Applies `actions` and shows `text` with Undo. Does nothing more if the run rejects one. */
   dispatch(
     text: LocalizedText,
@@ -130,7 +129,6 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
 
   return {
     run,
-    name: (member) => run().frame().members[member - 1]?.name ?? `n${member}`,
     dispatch: act,
     record,
     recordIrreversible(text) {

@@ -3,7 +3,7 @@
  * faults.
  */
 
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, memberName } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
 import {
   areTogether,
@@ -123,7 +123,7 @@ export function inverseOf(faults: readonly Fault[], before: Frame): readonly Fau
 export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolStore): FaultActions {
   const injector: Injector = {
     ...dispatcher,
-    toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault), dispatcher.name).done,
+    toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault)).done,
     inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
       const inverse = inverseOf(faults, dispatcher.run().drawnFrame());
       dispatcher.dispatch(text, faults, inverse, caveat, hint);
@@ -133,7 +133,7 @@ export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolS
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
     deliverOnly({ otherCopies, to }) {
       const drops = otherCopies.map((copy): Fault => ({ type: 'dropMessage', ...singleMessageFault(copy) }));
-      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(dispatcher.name(to)), drops, [], 'messages');
+      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(memberName(to)), drops, [], 'messages');
     },
     scheduleFaults(schedule, text) {
       if (schedule(dispatcher.run())) dispatcher.showToast(text, undefined);
@@ -144,7 +144,7 @@ export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolS
   };
 }
 
-function memberActions({ run, name, inject, toastOf, dispatch }: Injector): MemberActions {
+function memberActions({ run, inject, toastOf, dispatch }: Injector): MemberActions {
   function injectEach(type: 'crash' | 'restart', isTarget: (member: MemberFrame) => boolean, caveat: UndoCaveat): void {
     const targets = frameAfterPending(run()).members.filter(isTarget);
     const [first, ...rest] = targets.map(({ ordinal }): Fault => ({ type, member: ordinal }));
@@ -165,7 +165,7 @@ function memberActions({ run, name, inject, toastOf, dispatch }: Injector): Memb
       const crashes = stopped.map((member): Fault => ({ type: 'crash', member }));
       const text = toastOf(timeout);
       dispatch(
-        stopped.length === 0 ? text : (messages) => messages.chrome.afterCrashing(stopped.map(name), text(messages)),
+        stopped.length === 0 ? text : (messages) => messages.chrome.afterCrashing(stopped.map(memberName), text(messages)),
         [...crashes, timeout],
         crashes.flatMap((crash) => undoFault(crash, run().drawnFrame())),
         'term',
@@ -174,7 +174,7 @@ function memberActions({ run, name, inject, toastOf, dispatch }: Injector): Memb
   };
 }
 
-function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: Injector): LinkActions {
+function linkActions({ run, inject, toastOf, cancelPending, showToast }: Injector): LinkActions {
   const cut = (links: Links): Fault => ({ type: 'cut', cause: 'hand', links });
   const heal = (links: Links): Fault => ({ type: 'heal', cause: 'all', links });
   const isCutNow = ([from, to]: Links[number]) => isCut(run().drawnFrame(), from, to);
@@ -200,7 +200,7 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
     isolate: (member) =>
       inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().drawnFrame(), member) }], 'messages'),
     rejoin(member) {
-      inject([heal(linksOf(run().drawnFrame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(name(member)) });
+      inject([heal(linksOf(run().drawnFrame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(memberName(member)) });
     },
     healAll() {
       const frame = run().drawnFrame();
@@ -217,7 +217,7 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
 }
 
 function wallActions(injector: Injector, stageTool: StageToolStore): WallActions {
-  const { run, name, inject, cancelPending, showToast, showError } = injector;
+  const { run, inject, cancelPending, showToast, showError } = injector;
   let lastId = 0;
   let lastMove: readonly Fault[] = [];
 
@@ -256,7 +256,7 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     const before = groupsNow();
     if (areTogether(before, member, host)) return;
     const groups = withMemberMoved(before, member, host);
-    const move = (): void => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(name(member)));
+    const move = (): void => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(memberName(member)));
     if (groups.length === 1) removeWall(linksAcross(before));
     // Only two sides have move buttons, which must stay in place between presses.
     else if (before.length === 2) stageTool.getState().continueMoves(run(), move);

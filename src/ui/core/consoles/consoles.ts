@@ -172,7 +172,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       const restored = before && withShellNotice(requeueRunningCommand(before.session), before, options.shellResetText);
       const baseShell = createShell(
         run.target(client, 'user'),
-        endpointsOf(run, member),
+        endpointsOf(member),
         {
           helpTexts: options.helpText,
           offersGuidance: true,
@@ -192,7 +192,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
               return hintWithoutConsole(run.frame(), hint, client);
             return diagnoseHint(run.frame(), options.restrictHint?.(hint) ?? hint, own, client);
           },
-          initialState: restored && { ...restored, endpoints: endpointsOf(run, member) },
+          initialState: restored && { ...restored, endpoints: endpointsOf(member) },
         },
         (session) => {
           change(client, { session, hasShellData: scripts.hasUserData() });
@@ -267,9 +267,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         change(client, { member, asked: [...tab.asked, { fromLine: tab.session.nextLine, member }] });
         // The variable would override the chosen member, so it is unset if it names another one.
         const { ETCDCTL_ENDPOINTS: _, ...unset } = tab.session.env;
-        shells
-          .get(client)
-          ?.setEndpoints(endpointsOf(run, member), (exportedMember(run, tab) ?? member) === member ? undefined : unset);
+        shells.get(client)?.setEndpoints(endpointsOf(member), (exportedMember(run, tab) ?? member) === member ? undefined : unset);
       },
       activateIdle: (member) => {
         const { tabs, active, panes } = get();
@@ -345,7 +343,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       if (member === undefined || member === tab.member) continue;
       const moved = { ...tab, member, asked: [{ fromLine: 0, member }] };
       store.setState(({ tabs }) => ({ tabs: tabs.map((each) => (each === tab ? moved : each)) }));
-      shells.get(tab.client)?.setEndpoints(endpointsOf(run, member));
+      shells.get(tab.client)?.setEndpoints(endpointsOf(member));
     }
   };
   followNamedClients();

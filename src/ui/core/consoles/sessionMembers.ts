@@ -1,4 +1,5 @@
 /** Relates console sessions to the members that they connect to. */
+import { memberName } from '../../../base/index.ts';
 import { memberAt } from '../../../console/index.ts';
 import { canServe, modelOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -30,6 +31,6 @@ export function exportedMember(run: Run, { session }: ConsoleTab): number | unde
 }
 
 /** A session has exactly one endpoint. */
-export function endpointsOf(run: Run, member: number): readonly string[] {
-  return [`${run.frame().members[member - 1]?.name ?? `n${member}`}:2379`];
+export function endpointsOf(member: number): readonly string[] {
+  return [`${memberName(member)}:2379`];
 }

@@ -1,5 +1,5 @@
 /** The words for a call at a frame: its result, or where it waits. */
-import { formatResult, type Messages, type ResultTexts, resultNames } from '../../../i18n/index.ts';
+import { formatResult, type Messages, type ResultTexts } from '../../../i18n/index.ts';
 import { asSeenByClient, type CallFrame, type Frame, hasPassed, lateAfter, requestStateOf, resultOf } from '../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../views/drawnParts.ts';
 
@@ -7,7 +7,7 @@ import { DEFAULT_DRAWN, type Drawn } from '../views/drawnParts.ts';
 export function describeResult(frame: Frame, call: number, messages: Messages, hidesOutcomes = false): ResultTexts | undefined {
   const result = resultOf(frame, call);
   const shown = hidesOutcomes && result?.type !== 'lock' ? asSeenByClient(frame, result) : result;
-  return shown && formatResult(messages, shown, resultNames(messages, frame));
+  return shown && formatResult(messages, shown);
 }
 
 /** Undefined unless the request still waits, although its write can never be committed. */

@@ -1,6 +1,6 @@
 /** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
 
-import { fail, ok } from '../../../base/index.ts';
+import { fail, memberName, ok } from '../../../base/index.ts';
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, formatNetworkEffect, type Language, type Messages } from '../../../i18n/index.ts';
 import {
@@ -60,7 +60,6 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     }
     const { faults, hint } = injected.value;
     if (manual === undefined && !isDrill(run) && faults.length > 0) onInjected?.(line, faults, frame);
-    const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     // While paused, the command exits at once, so that the next line lands at the same instant.
     const isHeld = !run.state().playing || run.state().isClockHeld === true;
     // In a drill, the network's shape would give away the faulty link.
@@ -69,11 +68,11 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
       if (network !== undefined && isCutOrHeal(fault))
         return fault === faults.find(isCutOrHeal) ? `${formatNetworkEffect(messages, network, false)}\n` : '';
       if (fault.type === 'crash' && !running.includes(fault.member))
-        return `${messages.console.alreadyStopped(nameOf(fault.member))}\n`;
+        return `${messages.console.alreadyStopped(memberName(fault.member))}\n`;
       if (fault.type === 'restart' && running.includes(fault.member))
-        return `${messages.console.alreadyRunning(nameOf(fault.member))}\n`;
+        return `${messages.console.alreadyRunning(memberName(fault.member))}\n`;
       const description = withNamedLinks(describeFault(fault), 'links' in fault ? fault.links : [], presentOrdinals(frame));
-      return `${formatAction(messages, description, nameOf).done}\n`;
+      return `${formatAction(messages, description).done}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => !isHeld && type !== 'pauseClient');

@@ -1,5 +1,6 @@
 /** The choice of a network preset, with its latencies and the members in each zone. */
 
+import { memberName } from '../../../base/index.ts';
 import { CUSTOM_NETWORK, NETWORK_NAMES, NETWORK_PRESETS, zoneOf } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -20,7 +21,7 @@ export function NetworkField({ value, members, hasCustom, onChange }: NetworkFie
   const ordinals = Array.from({ length: members }, (_, i) => i + 1);
   const zones = Array.from({ length: preset !== undefined && preset.zones > 1 ? preset.zones : 0 }, (_, zone) => ({
     label: stage.site({ kind: name === 'two-sites' ? 'site' : 'zone', number: zone + 1 }),
-    names: ordinals.filter((ordinal) => preset !== undefined && zoneOf(preset, members, ordinal) === zone).map((n) => `n${n}`),
+    names: ordinals.filter((ordinal) => preset !== undefined && zoneOf(preset, members, ordinal) === zone).map(memberName),
   }));
   return (
     <fieldset className={styles.network} aria-describedby="setting-network-note">

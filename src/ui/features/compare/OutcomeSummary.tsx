@@ -1,6 +1,7 @@
 /**
  * Above a comparison of settings: the first action whose outcome differs, and how the actions were adapted to the other cluster.
  */
+import { memberName } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { SameActions } from '../../core/stores/branches.ts';
@@ -19,12 +20,11 @@ export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments
   const messages = allMessages.compare;
   if (outcomes === undefined) return undefined;
   const { difference, firstLeaders } = outcomes;
-  const nameOf = (ordinal: number) => `${playback.runs[0].scenario.naming === 'explorer' ? 'n' : 'm'}${ordinal}`;
   const notes = [
     difference !== undefined && !['result', 'requestTime', 'electionTime'].includes(difference.field) && messages.untilNextAction,
-    !firstLeaders.includes(0) && firstLeaders[0] !== firstLeaders[1] && messages.otherLeader(firstLeaders.map(nameOf)),
+    !firstLeaders.includes(0) && firstLeaders[0] !== firstLeaders[1] && messages.otherLeader(firstLeaders.map(memberName)),
     adjustments.skipped > 0 && messages.skipped(adjustments.skipped),
-    adjustments.redirected > 0 && messages.redirected(adjustments.redirected, nameOf(1)),
+    adjustments.redirected > 0 && messages.redirected(adjustments.redirected, memberName(1)),
     adjustments.extended > 0 && messages.extended,
     playback.runs[0].journal().some(({ action }) => 'id' in action) && messages.singleMessage,
   ].filter((note) => note !== false);
@@ -34,7 +34,7 @@ export function OutcomeSummary({ comparison: { outcomes, playback }, adjustments
         <p>{messages.sameOutcomes}</p>
       ) : (
         <p>
-          <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).label[0] ?? '')}</b>{' '}
+          <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description).label[0] ?? '')}</b>{' '}
           {difference.outcomes
             .map((outcome, i) => messages.side(titles[i] ?? '', messages.outcome[difference.field](outcome)))
             .join(' ')}

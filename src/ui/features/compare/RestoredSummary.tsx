@@ -1,4 +1,5 @@
 /** Above a comparison with the rules restored: the violation in the first run, and what happens in its place in the second. */
+import { memberName } from '../../../base/index.ts';
 import { formatViolation } from '../../../i18n/index.ts';
 import { invariantCaveatAt, latestViolation, type Violation } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -15,16 +16,15 @@ interface RestoredSummaryProps {
 export function RestoredSummary({ comparison: { playback, restored }, violation }: RestoredSummaryProps) {
   const messages = useMessages();
   const { instead, sentenceSeparator } = messages.invariants;
-  const [unsafe, safe] = playback.runs;
-  const nameOf = (member: number) => (member === 0 ? '' : (unsafe.frame().members[member - 1]?.name ?? `n${member}`));
-  const sentences = formatViolation(messages, nameOf, formatClock);
+  const [, safe] = playback.runs;
+  const sentences = formatViolation(messages, formatClock);
   const remaining = latestViolation(safe.state().violations, playback.end);
   const holds = invariantCaveatAt(safe.state().exceptions, playback.end) === undefined ? instead.allHold : instead.noViolation;
 
   function describe(fact: RestoredFact): string {
     switch (fact.type) {
       case 'leader':
-        return instead.leader(fact.term, nameOf(fact.member));
+        return instead.leader(fact.term, memberName(fact.member));
       case 'committed':
         return fact.entry === undefined
           ? instead.uncommitted(fact.index)

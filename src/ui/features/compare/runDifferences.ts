@@ -25,8 +25,8 @@ export function firstDifference(left: RecordedRun, right: RecordedRun): number |
   const a = left.recording();
   const b = right.recording();
   const firstAction = firstActionDifference(left.timeline().events, right.timeline().events);
-  const builderA = createFrameBuilder(a, []);
-  const builderB = createFrameBuilder(b, []);
+  const builderA = createFrameBuilder(a);
+  const builderB = createFrameBuilder(b);
   const timeAt = (recording: Recording, position: number) =>
     position < recording.count ? recordedRow(recording, position).time : Number.POSITIVE_INFINITY;
   // Equal rows fold into equal frames.

@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useId, useRef, useState } from 'react';
-import { utf8Decode } from '../../../base/index.ts';
+import { memberName, utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { membersToRestore, restoreFaults } from '../../../view/index.ts';
 import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
@@ -71,13 +71,13 @@ function RestoreForm({
   const [members, setMembers] = useState(listedMembers.length);
   const ordinals = isWithinRun ? listedMembers : Array.from({ length: members }, (_, i) => i + 1);
   const destroyed = ordinals.find((ordinal) => isWithinRun && run.frame().members[ordinal - 1]?.isDestroyed);
-  const first = `n${ordinals[0]}`;
+  const first = memberName(ordinals[0]);
   const [bump, setBump] = useState(snapshotFile.bump === '0' ? '' : snapshotFile.bump);
   const [marksCompacted, setMarksCompacted] = useState(snapshotFile.bump !== '0');
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marksCompacted, store.revision);
   const labels = messages.snapshotRestore;
-  const urls = ordinals.map((ordinal) => `n${ordinal}=http://n${ordinal}:2380`).join(',');
+  const urls = ordinals.map((ordinal) => `${memberName(ordinal)}=http://${memberName(ordinal)}:2380`).join(',');
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marksCompacted ? ' \\\n  --mark-compacted' : ''}`;
   return (
     <form
@@ -107,9 +107,7 @@ function RestoreForm({
         }
       }}
     >
-      <p className={notice.intro}>
-        {isWithinRun ? labels.leadWithinRun(listedMembers.map((ordinal) => `n${ordinal}`)) : labels.lead}
-      </p>
+      <p className={notice.intro}>{isWithinRun ? labels.leadWithinRun(listedMembers.map(memberName)) : labels.lead}</p>
       <dl className={styles.facts}>
         <Field name={labels.revision}>
           {store.revision}
@@ -160,7 +158,7 @@ function RestoreForm({
         <p id="restore-mark-why">{labels.markWhy}</p>
       </div>
       <p id="restore-refusal" className={styles.refusal} role="status">
-        {options.ok ? destroyed && labels.destroyed(`n${destroyed}`) : `Error: ${options.error}`}
+        {options.ok ? destroyed && labels.destroyed(memberName(destroyed)) : `Error: ${options.error}`}
       </p>
       <p className={styles.heading}>{labels.command(first)}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable element must be reachable by keyboard */}

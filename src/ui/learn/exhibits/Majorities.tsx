@@ -1,5 +1,7 @@
 /** The user picks two groups of members, and sees which members they share. */
+
 import { useState } from 'react';
+import { memberName } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { Choice } from './Choice.tsx';
@@ -55,7 +57,7 @@ export function Majorities() {
                   data-shared={overlap.shared.includes(ordinal)}
                   onClick={() => toggle(side, ordinal)}
                 >
-                  n{ordinal}
+                  {memberName(ordinal)}
                 </button>
               ))}
             </div>
@@ -82,7 +84,7 @@ function Verdict({ members, overlap }: { readonly members: number; readonly over
   const texts = useMessages().exhibits.majorities;
   const { sizes, areMajorities, choices, disjointChoices } = overlap;
   if (sizes.includes(0)) return <b>{texts.task}</b>;
-  const names = overlap.shared.map((ordinal) => `n${ordinal}`);
+  const names = overlap.shared.map(memberName);
   return (
     <>
       <b>{names.length === 0 ? texts.disjoint : texts.shared(names)}</b>

@@ -2,7 +2,7 @@
  * Renders an exercise's data: a member's state and a message, with the names of Figure 2, a figure of logs, commands or a history.
  */
 import type { ReactNode } from 'react';
-import { unreachable } from '../../../base/index.ts';
+import { memberName, unreachable } from '../../../base/index.ts';
 import type { Terms } from '../../../figures/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { Exercise, ExerciseMember, FigureExercise, Rpc } from '../../../practice/index.ts';
@@ -34,12 +34,12 @@ export function Given({ exercise, isAnswered }: { readonly exercise: Exercise; r
   return (
     <>
       <Box
-        title={texts.you(nameOf(state.member), messages.chrome.roles[state.role], state.memberCount)}
+        title={texts.you(memberName(state.member), messages.chrome.roles[state.role], state.memberCount)}
         variables={stateVariables(state, texts)}
       >
         {state.log.length > 0 && <LogRow name="log" first={1} terms={state.log} columns={columns} />}
       </Box>
-      <Box title={texts.arrives[message.type](nameOf(message.from))} variables={messageVariables(message, texts)}>
+      <Box title={texts.arrives[message.type](memberName(message.from))} variables={messageVariables(message, texts)}>
         {sent && <LogRow name="entries" first={sent.prevLogIndex + 1} terms={sent.entries} columns={columns} />}
         {message.type === 'appendEntriesReply' && message.success && (
           <p className={styles.note}>{texts.acknowledges(message.matchIndex)}</p>
@@ -62,20 +62,16 @@ export function InlineLog({ log }: { readonly log: Terms }) {
   );
 }
 
-function nameOf(member: number): string {
-  return `n${member}`;
-}
-
 function stateVariables(state: ExerciseMember, texts: Messages['practice']): Variables {
   const { currentTerm, votedFor, commitIndex, log, votes, matchIndex } = state;
   return {
     currentTerm,
-    votedFor: votedFor === 0 ? 'null' : nameOf(votedFor),
+    votedFor: votedFor === 0 ? 'null' : memberName(votedFor),
     commitIndex,
     ...(log.length === 0 && { log: texts.empty }),
-    ...(votes && { [texts.votes]: votes.map(nameOf).join(', ') }),
+    ...(votes && { [texts.votes]: votes.map(memberName).join(', ') }),
     ...(matchIndex && {
-      matchIndex: matchIndex.flatMap((index, i) => (i + 1 === state.member ? [] : `${nameOf(i + 1)}:${index}`)).join(', '),
+      matchIndex: matchIndex.flatMap((index, i) => (i + 1 === state.member ? [] : `${memberName(i + 1)}:${index}`)).join(', '),
     }),
   };
 }
@@ -84,7 +80,7 @@ function messageVariables(message: Rpc, texts: Messages['practice']): Variables 
   const { term, from } = message;
   switch (message.type) {
     case 'requestVote':
-      return { term, candidateId: nameOf(from), lastLogIndex: message.lastLogIndex, lastLogTerm: message.lastLogTerm };
+      return { term, candidateId: memberName(from), lastLogIndex: message.lastLogIndex, lastLogTerm: message.lastLogTerm };
     case 'requestVoteReply':
       return { term, voteGranted: String(message.voteGranted) };
     case 'appendEntries': {

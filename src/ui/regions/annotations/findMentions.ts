@@ -1,6 +1,6 @@
 /** Finds the members, entries, revisions, keys and clients that a text names, in English and in Chinese. The function is pure. */
 
-import { escapeRegExp } from '../../../base/index.ts';
+import { escapeRegExp, memberName } from '../../../base/index.ts';
 import { isStudentName } from '../../core/format/isStudentName.ts';
 import type { TargetId } from '../../core/stores/mentions.ts';
 
@@ -77,7 +77,7 @@ function namesOf({ memberCount, clients, keys }: RunContents): readonly Name[] {
     keyOfSegment.set(segment, keyOfSegment.has(segment) || segment === key ? undefined : key);
   }
   return [
-    ...Array.from({ length: memberCount }, (_, i): Name => ({ name: `n${i + 1}`, targets: [`member ${i + 1}`] })),
+    ...Array.from({ length: memberCount }, (_, i): Name => ({ name: memberName(i + 1), targets: [`member ${i + 1}`] })),
     ...clients.map(({ client, name }): Name => ({ name, targets: [`client ${client}`], ignoresCase: true })),
     ...[...keyOfSegment].flatMap(([name, key]): Name | [] => (key ? { name, targets: [`key ${key}`, `value ${key}`] } : [])),
   ].filter(({ name }) => name.trim() !== '' && !isStudentName(name));

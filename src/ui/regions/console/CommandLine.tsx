@@ -1,7 +1,7 @@
 /** A pane's prompt: its sign, the input, the buttons beside it and the suggestions. */
 
 import { useStore } from 'zustand/react';
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, memberName } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { openTxnForm } from '../../core/actions/openTxnForm.ts';
@@ -145,7 +145,7 @@ export function CommandLine({
           replacement={
             removed === undefined || removed.replacement === 0
               ? undefined
-              : { member: removed.replacement, name: summaries[removed.replacement - 1]?.name ?? '' }
+              : { member: removed.replacement, name: memberName(removed.replacement) }
           }
           onDone={() => inputRef.current?.focus()}
         />

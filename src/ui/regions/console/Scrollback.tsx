@@ -5,7 +5,7 @@
 
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, memberName } from '../../../base/index.ts';
 import {
   isUnknownOutcomeHint,
   revealedByHint,
@@ -46,7 +46,6 @@ const PAGE = 400;
 
 interface ScrollbackProps {
   readonly tab: ConsoleTab;
-  readonly names: readonly string[];
   /** Virtual µs up to which lines are shown. */
   readonly until: number;
   readonly label: string;
@@ -55,7 +54,7 @@ interface ScrollbackProps {
   readonly children?: ReactNode;
 }
 
-export function Scrollback({ tab, names, until, label, scroll, children }: ScrollbackProps) {
+export function Scrollback({ tab, until, label, scroll, children }: ScrollbackProps) {
   const messages = useMessages();
   const app = useApp();
   const run = useRun();
@@ -133,7 +132,7 @@ export function Scrollback({ tab, names, until, label, scroll, children }: Scrol
   };
 
   const promptOf = ({ number }: SessionLine): string =>
-    inputLines.has(number) ? '' : `${names[memberAtLine(tab, number) - 1] ?? ''} $ `;
+    inputLines.has(number) ? '' : `${memberName(memberAtLine(tab, number))} $ `;
   const typedInput = shown.filter(({ number }) => inputLines.has(number));
   const inputOf = ({ command }: SessionLine): readonly string[] =>
     typedInput.flatMap((line) => (line.command === command && line.kind === 'echo' ? line.text : []));

@@ -1,6 +1,7 @@
 /** One pane of the console: a header with its session tabs, then the scrollback and prompt of the selected session. */
 
 import { type PointerEvent, type ReactNode, useId, useRef } from 'react';
+import { memberName } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { lastOutputAt } from '../../core/consoles/sessionLines.ts';
@@ -63,7 +64,7 @@ export function SessionPane({
   const scroll = useOutputScroll(tab, tab.client);
 
   const summary = summaries[tab.member - 1];
-  const name = summary?.name ?? `n${tab.member}`;
+  const name = memberName(tab.member);
   const pendingLinesId = `${id}-begun`;
 
   const activate = (): void => {
@@ -111,14 +112,7 @@ export function SessionPane({
       >
         {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
-          <Scrollback
-            key={tab.client}
-            tab={tab}
-            names={summaries.map((each) => each.name)}
-            until={until}
-            label={messages.output(name)}
-            scroll={scroll}
-          >
+          <Scrollback key={tab.client} tab={tab} until={until} label={messages.output(name)} scroll={scroll}>
             <PendingLines
               id={pendingLinesId}
               tab={tab}

@@ -1,4 +1,5 @@
 /** The Events tab: the sequence diagram's events as sentences, with filters and a copy button. */
+import { memberName } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
@@ -21,7 +22,7 @@ export function EventList() {
   const { search, current } = useEventSearch({ filter, member, text });
   const count = search.ids.length;
   const isSearching = text !== '' && !isComplete(search);
-  const nameOf = (ordinal: number) => (ordinal === 0 ? texts.allMembers : `n${ordinal}`);
+  const nameOf = (ordinal: number) => (ordinal === 0 ? texts.allMembers : memberName(ordinal));
 
   async function copy(): Promise<void> {
     const isCopied = await copyTextToClipboard(matchesAsText(search));

@@ -5,7 +5,7 @@ import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
 import { ChaosControls } from './chaos/ChaosControls.tsx';
 import styles from './FaultsPopup.module.css';
 
@@ -34,11 +34,9 @@ function ActiveFaults({ heading }: { readonly heading: RefObject<HTMLHeadingElem
   const messages = useMessages();
   const texts = messages.faultList;
   const { actions } = useApp();
-  const run = useRun();
   const faults = useFrame(activeFaultsOf, (a, b) => keyOf(a) === keyOf(b));
   const atLive = useRunState((state) => state.atLive);
   const waiting = useRunState((state) => state.waiting).map(keyOf);
-  const nameOf = (member: number) => run.frame().members[member - 1]?.name ?? `n${member}`;
   const isPending = ({ undo }: ActiveFault) => undo.length > 0 && undo.every((action) => waiting.includes(keyOf(action)));
   const repairable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
   // The workload outlasts “Repair all”, so that its chart shows the recovery.
@@ -66,7 +64,7 @@ function ActiveFaults({ heading }: { readonly heading: RefObject<HTMLHeadingElem
       </div>
       <ul className={styles.list}>
         {faults.map((fault) => {
-          const text = formatAction(messages, fault.description, nameOf).active;
+          const text = formatAction(messages, fault.description).active;
           return (
             <li key={keyOf(fault)} className={styles.row}>
               <span>{text}</span>

@@ -3,11 +3,11 @@
  * and for a run that has reached a limit.
  */
 
-import { shallow } from 'zustand/vanilla/shallow';
+import { memberName } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { updatePage } from '../../core/actions/updatePage.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import styles from './FailureAlerts.module.css';
 
@@ -17,7 +17,6 @@ export function FailureAlerts() {
   const failure = useRunState((state) => state.failure);
   const differs = useRunState((state) => state.replayCheck === 'differs');
   const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
-  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const isShown = memberErrors.length > 0 || failure !== '' || differs || limit !== undefined;
   if (!isShown) return undefined;
   return (
@@ -36,7 +35,7 @@ export function FailureAlerts() {
       )}
       {memberErrors.map(({ member, message, stack }) => (
         <details key={`${member} ${message}`} className={styles.failure} data-failure="member" data-member={member}>
-          <summary>{messages.chrome.memberFailed(names[member - 1] ?? `n${member}`, message)}</summary>
+          <summary>{messages.chrome.memberFailed(memberName(member), message)}</summary>
           <pre translate="no" className={styles.stack}>
             {stack}
           </pre>

@@ -61,14 +61,12 @@ interface Pending {
 export function usePendingActions(): Pending | undefined {
   const messages = useMessages();
   const waiting = useRunState((state) => state.waiting.filter((action) => !isDrawnAtOnce(action)), shallow);
-  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const { chrome } = messages;
   const [first] = waiting;
   if (first === undefined) return undefined;
-  const name = (member: number) => names[member - 1] ?? `n${member}`;
   const description = describeAction(first);
   const unlabelled = first.type === 'cancel' ? chrome.waitCancel : chrome.waitCall;
-  const action = description === undefined ? unlabelled : formatAction(messages, description, name).pending;
+  const action = description === undefined ? unlabelled : formatAction(messages, description).pending;
   return { count: waiting.length, text: `${chrome.waiting} ${chrome.waitFor(action, waiting.length - 1)}` };
 }
 

@@ -24,10 +24,9 @@ export function useStepCaption(shown?: Explanation): StepCaption | undefined {
   const hasStepped = useRunState((state) => state.step !== undefined);
   const time = usePublishedFrame((frame) => (hasStepped && !run.state().playing ? frame.time : -1));
   const step = useRunState((state) => currentStep(state, time));
-  const nameOf = (member: number) => run.publishedFrame().members[member - 1]?.name ?? `n${member}`;
   if (step === undefined) return undefined;
   const { subject } = step;
-  const caption = formatStep(messages, step, nameOf, formatClock, (call) => describeResult(run.frame(), call, messages)?.full);
+  const caption = formatStep(messages, step, formatClock, (call) => describeResult(run.frame(), call, messages)?.full);
   const isRepeated = shown !== undefined && subject.type === 'event' && repeats(messages, shown, caption, subject.endedCall);
   return {
     text: isRepeated ? undefined : caption,

@@ -1,6 +1,6 @@
 /** The client history's texts: the labels of the bars, and sentences about an operation, the verdict or a violation. */
 import { truncate } from '../../../base/index.ts';
-import { formatResult, type Messages, resultNames } from '../../../i18n/index.ts';
+import { formatResult, type Messages } from '../../../i18n/index.ts';
 import {
   asSeenByClient,
   type CommandResult,
@@ -44,10 +44,7 @@ const MAX_COMMAND_LENGTH = 28;
 /** @param hidesOutcomes leaves out what the clients cannot know */
 export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = false): HistoryTexts {
   const texts = messages.clientHistory;
-  const { lane } = diagramLabels(
-    messages,
-    frame.members.map(({ name }) => name),
-  );
+  const { lane } = diagramLabels(messages);
   const nameOf = (clientId: number) => lane(clientId)[0] ?? '';
   // Every paint asks for the texts of every bar.
   const bars = new WeakMap<HistoryOperation, BarTexts>();
@@ -72,7 +69,7 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
 
   function labelOf(operation: HistoryOperation): string {
     const result = resultOf(operation);
-    return `${commandOf(operation)} → ${result ? formatResult(messages, result, resultNames(messages, frame)).short : messages.stage.callState.open}`;
+    return `${commandOf(operation)} → ${result ? formatResult(messages, result).short : messages.stage.callState.open}`;
   }
   const quoted = (operation: HistoryOperation) => texts.quote(labelOf(operation));
 
@@ -81,7 +78,7 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     if (result === undefined) return '';
     if (result.type === 'failed' && result.cause === 'error' && result.effect !== 'diverged') return texts.error;
     if (result.type === 'txn' && !result.isEnqueue && !isStale(result)) return texts.branch(result.succeeded);
-    return formatResult(messages, result, resultNames(messages, frame)).short;
+    return formatResult(messages, result).short;
   }
 
   function barTextsOf(operation: HistoryOperation): BarTexts {
@@ -102,7 +99,7 @@ export function historyTexts(messages: Messages, frame: Frame, hidesOutcomes = f
     if (result === undefined || returned === undefined) return [];
     return [
       status === 'ok' ? texts.returned(nameOf(member), formatClock(returned)) : texts.ended(formatClock(returned)),
-      formatResult(messages, result, resultNames(messages, frame)).full,
+      formatResult(messages, result).full,
       ...(staleness !== undefined && isStale(result) ? [texts.allowed] : []),
     ];
   }

@@ -1,7 +1,7 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
 
 import { useRef } from 'react';
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, memberName } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
@@ -23,7 +23,7 @@ const MARKERS = ['match', 'next'] as const;
 
 export function ProgressMarkers({ leader, member, selected, layout }: ProgressMarkersProps) {
   const text = useMessages().progress;
-  const name = useFrame((frame) => frame.members[leader - 1]?.name ?? '');
+  const name = memberName(leader);
   const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
   const isDescribed = useFrame(({ members }) => {
     const owner = members[leader - 1];

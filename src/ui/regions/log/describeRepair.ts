@@ -1,4 +1,5 @@
 /** Describes the latest step of a log repair, and compares etcd's jump with the paper's decrement. Raft §5.3. */
+import { memberName } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { committedTerm, type Frame, guarantees, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
 
@@ -30,7 +31,7 @@ export function describeRepair(text: Messages['progress'], frame: Frame, ordinal
   const progress = leader.progress[member - 1];
   const repair = progress?.repair;
   if (progress === undefined || repair === undefined) return undefined;
-  const names = { leader: leader.name, follower: frame.members[member - 1]?.name ?? '' };
+  const names = { leader: leader.name, follower: memberName(member) };
   switch (repair.step) {
     case 'rejected': {
       const leaderTerm = logTerm(leader.log, repair.rejected) || committedTerm(frame, repair.rejected);

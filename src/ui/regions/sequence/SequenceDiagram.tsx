@@ -1,11 +1,10 @@
 /** The Sequence diagram tab: a canvas with its controls, and a caption that describes the selected event. */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import { shallow } from 'zustand/vanilla/shallow';
 import { formatEvent } from '../../../i18n/index.ts';
 import type { SequenceEvent, SequenceExchange } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame, usePainter, useSequenceView } from '../../core/hooks.ts';
+import { usePainter, useSequenceView } from '../../core/hooks.ts';
 import { createController } from './controller.ts';
 import { DetailTools, DiagramHeader } from './DiagramTools.tsx';
 import { diagramLabels } from './labels.ts';
@@ -18,8 +17,7 @@ export function SequenceDiagram() {
   const messages = useMessages();
   const texts = messages.sequence;
   const controller = useMemo(() => createController(app), [app]);
-  const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
-  const labels = useMemo(() => diagramLabels(messages, names), [messages, names]);
+  const labels = useMemo(() => diagramLabels(messages), [messages]);
   const canvas = useRef<HTMLCanvasElement>(null);
   const helpId = useId();
   const [caption, setCaption] = useState('');

@@ -1,5 +1,5 @@
 /** The translated labels of the diagram's lanes, arrows and marks. Each list goes from the longest text to the shortest. */
-import { replaceControlChars, truncate } from '../../../base/index.ts';
+import { memberName, replaceControlChars, truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import { type FlightKind, type SequenceEvent, WORKLOAD_CLIENT } from '../../../view/index.ts';
 import type { DiagramLabels } from './layout/primitives.ts';
@@ -15,29 +15,28 @@ const MESSAGE_NAMES: Partial<Record<FlightKind, string>> = {
   readIndexAnswer: 'ReadIndexResp',
 };
 
-export function diagramLabels(messages: Messages, names: readonly string[]): DiagramLabels {
+export function diagramLabels(messages: Messages): DiagramLabels {
   const texts = messages.sequence;
-  const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
   return {
-    lane: (lane) => (lane > 0 ? [nameOf(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [messages.clientName(-lane)]),
+    lane: (lane) => (lane > 0 ? [memberName(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [messages.clientName(-lane)]),
     moreClients: texts.clients,
     term: messages.events.term,
     role: (role) => texts.roles[role],
     action(description) {
-      const { label, active } = formatAction(messages, description, nameOf);
+      const { label, active } = formatAction(messages, description);
       // The short label of a slow link does not say which link it is.
       return description.is === 'slow' ? [active, ...label] : label;
     },
-    event: (event) => eventLabels(messages, event, nameOf),
+    event: (event) => eventLabels(messages, event),
     lost: texts.arrows.lost,
     playhead: texts.playhead,
     causalPast: texts.causalPast,
     causalFuture: texts.causalFuture,
-    plain: plainLabels(messages, nameOf, (event) => eventLabels(messages, event, nameOf)),
+    plain: plainLabels(messages, (event) => eventLabels(messages, event)),
   };
 }
 
-function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: number) => string): readonly string[] {
+function eventLabels(messages: Messages, event: SequenceEvent): readonly string[] {
   const { marks } = messages.sequence;
   switch (event.type) {
     case 'message': {
@@ -54,12 +53,12 @@ function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: 
     case 'abort':
       return [marks[event.outcome]];
     case 'refusal':
-      return [(event.refusal.isAnswered ? marks.rejects : marks.ignores)(nameOf(event.candidate))];
+      return [(event.refusal.isAnswered ? marks.rejects : marks.ignores)(memberName(event.candidate))];
     case 'role':
       return event.vote !== 0 &&
         event.vote !== event.member &&
         (event.vote !== event.previous?.vote || event.term !== event.previous.term)
-        ? [marks.votesFor(nameOf(event.vote))]
+        ? [marks.votesFor(memberName(event.vote))]
         : [];
     case 'append':
       return [marks.append(indexRange(event.index, event.index + event.count - 1))];

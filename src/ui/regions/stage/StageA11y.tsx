@@ -3,6 +3,7 @@
  * calls and message count.
  */
 
+import { memberName } from '../../../base/index.ts';
 import { formatNetwork } from '../../../i18n/index.ts';
 import {
   appliedValue,
@@ -58,7 +59,6 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
   const siteNames = sites.map(messages.site);
   const calls = drawn.clients ? frame.calls : [];
   const flights = drawnFlights(frame.flights, drawn).length;
-  const name = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
   const shape = statedNetworkOf(frame);
   const network = shape && formatNetwork(allMessages, shape);
   return (
@@ -96,7 +96,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
           .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), latency: linkDelayOf(frame, a, b) }))
           .filter(({ latency }) => latency !== undefined)
           .map((link) => (
-            <li key={`${link.a}-${link.b}`}>{describeLink(link, name, messages).split(/[.。]/)[0]}</li>
+            <li key={`${link.a}-${link.b}`}>{describeLink(link, messages).split(/[.。]/)[0]}</li>
           ))}
         {drawn.quorum &&
           explanations &&
@@ -110,7 +110,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
             >
               {messages.island(
                 island.label,
-                island.members.map(name).join(', '),
+                island.members.map(memberName).join(', '),
                 island.reached,
                 island.needed,
                 islandAbility(frame, island),
@@ -122,7 +122,11 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
           // biome-ignore lint/suspicious/noArrayIndexKey: under load calls change constantly, so elements are reused by position
           <li key={at} data-call={call.id} data-state={call.state} data-at={call.member} translate="no">
             {clients?.some(({ client }) => client === call.client) && allMessages.clientName(call.client) + messages.comma}
-            {messages.call(describeRequest(call), name(call.member), describeCallState(frame, call, allMessages, !outcomes, drawn))}
+            {messages.call(
+              describeRequest(call),
+              memberName(call.member),
+              describeCallState(frame, call, allMessages, !outcomes, drawn),
+            )}
           </li>
         ))}
         {drawn.clients &&

@@ -80,7 +80,6 @@ export function LiveStoreChart() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the time matters only when a countdown shows another second
   const now = useMemo(() => run.playhead(), [run, data, countdowns]);
   const entryOf = useCallback((written: number) => entryOfRevision(run.frame(), written), [run]);
-  const nameOf = useCallback((member: number) => run.frame().members[member - 1]?.name ?? `n${member}`, [run]);
   const client = useTimedFrame(
     ({ callIndex: { byCall, log } }) => (byCall.get(call ?? 0)?.result ?? log.open.get(call ?? 0))?.client,
   );
@@ -98,7 +97,6 @@ export function LiveStoreChart() {
       suggestsCommand={isFullPage && !isGuided}
       entryOf={entryOf}
       sender={named?.client}
-      nameOf={nameOf}
       onCapacity={setCapacity}
       onScroll={setPosition}
       gridRef={takesFocus ? takeFocus : undefined}

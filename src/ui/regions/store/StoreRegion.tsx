@@ -1,5 +1,6 @@
 /** The Store: a heading, the chart of keys by revisions, and the details. */
 
+import { memberName } from '../../../base/index.ts';
 import { defaultStoreMember } from '../../../view/index.ts';
 import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -18,7 +19,7 @@ export function StoreRegion() {
   return (
     <section className={styles.store} aria-label={store} data-region="store">
       <ViewHeader className={styles.header} title={store}>
-        {chosen > 0 && !drawn.storeDetails && <b>· n{member}</b>}
+        {chosen > 0 && !drawn.storeDetails && <b>· {memberName(member)}</b>}
         {drawn.storeDetails && <StoreControls member={member} />}
       </ViewHeader>
       <div className={styles.body}>

@@ -1,4 +1,5 @@
 /** Turns the terms, actions and violations of a run into the timeline's markers, each with its translated name. */
+import { memberName } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import {
   type ActionDescription,
@@ -41,8 +42,8 @@ export function visibleMarkers(
 
 export function eventName(messages: Messages, { kind, action, text, members: [member = 0] }: TimelineEvent): string {
   if (kind === 'call') return text;
-  if (action === undefined) return messages.chrome.memberFailedEvent(nameOf(member));
-  return formatAction(messages, action, nameOf).label[0] ?? '';
+  if (action === undefined) return messages.chrome.memberFailedEvent(memberName(member));
+  return formatAction(messages, action).label[0] ?? '';
 }
 
 /** An action on many members names three or more consecutive ones as a range: "crash n1–n5". */
@@ -52,7 +53,7 @@ function shortNameOf(messages: Messages, { action }: TimelineEvent): Pick<Marker
   const firsts = members.filter((member) => !members.includes(member - 1));
   const lasts = members.filter((member) => !members.includes(member + 1));
   if (members.length <= 2 * firsts.length) return {};
-  const ranges = firsts.map((first, i) => [...new Set([first, lasts[i] ?? first])].map(nameOf).join('–'));
+  const ranges = firsts.map((first, i) => [...new Set([first, lasts[i] ?? first])].map(memberName).join('–'));
   const [shortName = ''] = formatAction(
     messages,
     { ...action, members: firsts },
@@ -82,7 +83,7 @@ function termMarkers({ chrome }: Messages, bands: readonly TermBand[], span: Spa
       kind: 'term',
       term,
       shortName,
-      name: leader === undefined ? shortName : chrome.band(term, nameOf(leader)),
+      name: leader === undefined ? shortName : chrome.band(term, memberName(leader)),
     };
   });
 }
@@ -124,9 +125,4 @@ function isMergeable({ is, members, variant, links }: ActionDescription): boolea
 function kindOf({ fault, kind, text }: TimelineEvent): Marker['kind'] {
   if (fault) return 'fault';
   return kind === 'call' && !text.startsWith('move-leader') ? 'command' : 'action';
-}
-
-/** The frame cannot supply the names, because it lacks the members that join after the playhead. */
-function nameOf(member: number): string {
-  return member === 0 ? '' : `n${member}`;
 }

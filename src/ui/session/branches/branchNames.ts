@@ -11,7 +11,7 @@ export function branchName(
   const text = messages.branches;
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
-  const action = formatAction(messages, { ...done, text: truncate(done.text, MAX_COMMAND_LENGTH) }, (member) => `n${member}`);
+  const action = formatAction(messages, { ...done, text: truncate(done.text, MAX_COMMAND_LENGTH) });
   return isLeftOut ? action.branchWithout : text.at(action.branch, secondsOf(done.at));
 }
 

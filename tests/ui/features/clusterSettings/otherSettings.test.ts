@@ -37,7 +37,7 @@ function play(settings: Partial<SettingValues>, ...actions: Action[]) {
   const released = advanceInline(createInlineRun(scenario, { journal: [...journal, ...own] }), end);
   const recording = createRecording(scenario.members, scenario);
   record(recording, { ...released, rows: packRows(released.rows) }, end);
-  const builder = createFrameBuilder(recording, ['n1', 'n2', 'n3']);
+  const builder = createFrameBuilder(recording);
   project(builder, end - 1);
   return { outcomes: outcomesOf(recording), frame: builder.frame };
 }

@@ -27,7 +27,6 @@ import {
 } from '../../../../src/view/index.ts';
 import { freshRunSetup } from '../../../../src/workers/shared/runSetup.ts';
 
-const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const LENGTH = 5 * SECOND;
 const SAME = { members: [], linksDiffer: false, callsDiffer: false };
 
@@ -38,7 +37,7 @@ function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   record(recording, { ...released, rows: packRows(released.rows) }, LENGTH);
   const history = createTimelineBuilder(5);
   updateTimeline(history, recording);
-  const frameBuilder = createFrameBuilder(recording, NAMES);
+  const frameBuilder = createFrameBuilder(recording);
   return { timeline: () => history.timeline, recording: () => recording, projector: frameBuilder };
 }
 

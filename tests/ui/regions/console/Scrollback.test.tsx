@@ -26,7 +26,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   const hint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call: 7 } } as const;
   const session = { ...createSession([]), lines: [{ number: 0, command: 0, at: 0, kind: 'hint', hint } as const] };
   const tab = { client: 1, member: 1, session, begun: '', asked: [], seen: 0 };
-  const Output = () => <Scrollback tab={tab} names={['n1']} until={1} label="" scroll={useOutputScroll(tab)} />;
+  const Output = () => <Scrollback tab={tab} until={1} label="" scroll={useOutputScroll(tab)} />;
   const page = document.createElement('div');
   const root = createTestRoot(page);
   await act(async () =>

@@ -14,9 +14,8 @@ import { openInlineRun, put } from '../../inlineRun.ts';
 
 const CHINESE = await loadMessages('zh');
 const SCENARIO = { ...freshScenario(5, 1), electionTimeouts: { 1: [10], 2: [19], 3: [19], 4: [12], 5: [19] } };
-const nameOf = (member: number) => `n${member}`;
 const captionsOf = (steps: readonly PlaybackStep[], messages: Messages = ENGLISH) =>
-  steps.map((step) => formatStep(messages, step, nameOf, formatClock));
+  steps.map((step) => formatStep(messages, step, formatClock));
 const leadersOf = (run: Run) => run.frame().members.filter(({ role, health }) => role === 'leader' && health === 'up');
 const hasEnded = (run: Run) => run.state().step?.subject.type === 'event' && run.frame().calls.at(-1)?.state === 'ok';
 

@@ -132,7 +132,7 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
     run.seek(violation.time);
     const explanation = explain(run.frame());
     for (const messages of [ENGLISH, await loadMessages('zh')]) {
-      const { title, fact, consequence } = formatViolation(messages, (member) => `n${member}`, String);
+      const { title, fact, consequence } = formatViolation(messages, String);
       const sentences = [title(violation), ...(violation.facts ?? []).map(fact), consequence(violation, invariant)];
       expect(new Set(sentences).size).toBe(4);
       expect([...sentences, formatHeadline(messages, explanation).statement].join()).not.toMatch(/undefined|NaN|n0/);

@@ -19,15 +19,13 @@ import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
-const nameOf = (member: number) => `n${member}`;
-
 /** The first exercise whose main rule has this short sentence in English. */
 function exerciseWith(kind: RaftKind, short: string): { exercise: RaftExercise; use: RuleUse } {
   for (let seed = 0; seed < 100; seed++) {
     const exercise = generateExercise(kind, seed);
     if (!('decision' in exercise)) break;
     const use = mainUse(exercise.decision);
-    if (use && explainUse(ENGLISH, exercise.decision.member, use, nameOf).short === short) return { exercise, use };
+    if (use && explainUse(ENGLISH, exercise.decision.member, use).short === short) return { exercise, use };
   }
   throw new Error(`no exercise with "${short}"`);
 }
@@ -64,7 +62,7 @@ it.each([
       </MessagesProvider>
     </AppProvider>,
   );
-  const { full } = explainUse(messages, member, use, nameOf);
+  const { full } = explainUse(messages, member, use);
   const selectors = [
     ...['practice', 'rules', 'inspector'].map((each) => `.${each} [data-rule="${use.rule}"]`),
     '.why [data-why] > p',

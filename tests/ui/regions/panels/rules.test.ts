@@ -59,7 +59,7 @@ describe('the rows', () => {
 });
 
 describe('a sentence', () => {
-  const sentences = (use: RuleUse) => [ENGLISH, zh].map((messages) => explainUse(messages, 1, use, (member) => `n${member}`).full);
+  const sentences = (use: RuleUse) => [ENGLISH, zh].map((messages) => explainUse(messages, 1, use).full);
 
   it('compares last terms before lengths, and reports a vote that broke the rule', () => {
     const vote = {

@@ -8,7 +8,7 @@ import { pageSentences } from '../../../view/pageSentences.tsx';
 it('names the entries of a preset log by their terms alone', async () => {
   const run = createInlineRun((await loadScene('figure7')).scenario);
   const recording = createRecording(7);
-  const frameBuilder = createFrameBuilder(recording, ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']);
+  const frameBuilder = createFrameBuilder(recording);
   const released = advanceInline(run, 1_000);
   record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
   const card = pageSentences(project(frameBuilder, 999), ['needed']).join(' ');

@@ -17,7 +17,7 @@ test('the burst is searched for again only after the playhead has passed an even
   const controller = createController(app);
   const canvas = document.createElement('canvas');
   const size = { width: 800, height: 400, pixelRatio: 1 };
-  const labels = diagramLabels(ENGLISH, []);
+  const labels = diagramLabels(ENGLISH);
   // The search reads the filter.
   const { filter } = app.sequence.getState();
   const readFilter = vi.fn(() => filter.hidden);

@@ -33,7 +33,7 @@ function inputOf(overrides: Partial<DiagramInput>): DiagramInput {
     height: 175,
     fontSize: 12,
     palette: { ...PRINT_PALETTE, term: (term) => `#00000${term}` },
-    labels: diagramLabels(ENGLISH, []),
+    labels: diagramLabels(ENGLISH),
     measure: (text) => 6.5 * text.length,
     ...overrides,
   };

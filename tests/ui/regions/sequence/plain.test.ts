@@ -37,7 +37,7 @@ function inputOf(run: Run, size = LAPTOP, messages: Messages = ENGLISH): Diagram
     playhead: live,
     highlight: undefined,
     palette: PRINT_PALETTE,
-    labels: diagramLabels(messages, []),
+    labels: diagramLabels(messages),
     measure: (text, font) => textWidth(text, { fontSize: size.fontSize, charWidth: 1 }, font === 'bold' ? 600 : 500),
   };
 }

@@ -164,7 +164,7 @@ describe('the words', () => {
     ask(put('a', 'w'));
     ask(get('a', { serializable: true }), { member: 3 });
     const { request } = chart();
-    expect(request && describeOutcome(ENGLISH, request, (member) => `n${member}`)).toBe('v (stale) · n3 was still at revision 10');
+    expect(request && describeOutcome(ENGLISH, request)).toBe('v (stale) · n3 was still at revision 10');
   });
 
   it('name the member that answered, and stay out of the compacted revisions', () => {
@@ -175,7 +175,7 @@ describe('the words', () => {
     const marks = [1, 3].map((member) => {
       const data = chart({ member });
       const labels = data.rows[0]?.bars.map((bar) => labelStart(bar, data.compactRevision, 11));
-      return [markedRevision(data, 3), labels, describeSource(ENGLISH.storeChart, data, (each) => `n${each}`)];
+      return [markedRevision(data, 3), labels, describeSource(ENGLISH.storeChart, data)];
     });
     expect(marks).toEqual([
       [0, [5], 'answered by n3 · revision 3 is compacted in this store, n1’s'],

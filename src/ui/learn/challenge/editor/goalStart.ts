@@ -20,5 +20,5 @@ export function startAtPlayhead(run: Run): GoalStart {
 export function startOfChallenge(run: Run): GoalStart | undefined {
   const saved = challengeOfRun(run)?.run;
   if (saved === undefined || run.state().missing !== undefined) return undefined;
-  return { run: saved, journal: saved.journal, frame: project(createFrameBuilder(run.recording(), []), saved.end - 1) };
+  return { run: saved, journal: saved.journal, frame: project(createFrameBuilder(run.recording()), saved.end - 1) };
 }

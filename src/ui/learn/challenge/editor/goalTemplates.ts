@@ -1,4 +1,5 @@
 /** The templates of the goal editor. Each fills in the goal, the task in both languages and the allowed actions. */
+import { memberName } from '../../../../base/index.ts';
 import type { BilingualText } from '../../../../lessons/index.ts';
 import { type Frame, highestTerm, highestTermLeader, votersOf } from '../../../../view/index.ts';
 import type { ActionKind } from '../../../../workers/index.ts';
@@ -20,8 +21,8 @@ const GOAL_TEMPLATES = {
   leader: {
     choices: (start) => votersOf(start).flatMap((member) => (member === highestTermLeader(start) ? [] : member.ordinal)),
     prefix: 'n',
-    goal: (member) => `leader() == n${member}`,
-    text: (member) => ({ en: `Make n${member} the leader.`, zh: `让 n${member} 成为 Leader。` }),
+    goal: (member) => `leader() == ${memberName(member)}`,
+    text: (member) => ({ en: `Make ${memberName(member)} the leader.`, zh: `让 ${memberName(member)} 成为 Leader。` }),
     allowed: ['write', 'moveLeader', 'stop', 'start', 'pause', 'timeout', ...NETWORK],
   },
   writeWithFailures: {

@@ -1,4 +1,5 @@
 /** A console session's menu: the member to which it sends its requests, and the faults of its client. */
+import { memberName } from '../../../../base/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -40,7 +41,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
   return (
     <Menu
       name="endpoint"
-      label={messages.console.endpoint(summaries[member - 1]?.name ?? '')}
+      label={messages.console.endpoint(memberName(member))}
       button={<Icon name="down" />}
       buttonClass={styles.trigger}
       choices={[

@@ -1,6 +1,6 @@
 /** The roles and addresses of all members, for role icons and Tab completion. */
 
-import { deepEqual } from '../../../../base/index.ts';
+import { deepEqual, memberName } from '../../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
 import { leaderMarkOf, memberState } from '../../../../view/index.ts';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
@@ -31,6 +31,6 @@ export function addressesOf(statuses: readonly MemberSummary[]): CompletionData 
   return {
     ...EMPTY_COMPLETION_DATA,
     endpoints: names.map((name) => `${name}:2379`),
-    peerUrls: [...names, `n${names.length + 1}`].map((name) => `http://${name}:2380`),
+    peerUrls: [...names, memberName(names.length + 1)].map((name) => `http://${name}:2380`),
   };
 }

@@ -1,7 +1,9 @@
 /** The txn form: compares, success branch and failure branch. It sends nothing itself, but hands the console an etcdctl command. */
+
 import { type ComponentType, type FormEvent, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { memberName } from '../../../../base/index.ts';
 import {
   BLANK_COMPARE,
   BLANK_OPERATION,
@@ -13,7 +15,7 @@ import {
 import { Button, CloseButton, SubmitButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useFrame, usePageState, useRun } from '../../../core/hooks.ts';
+import { usePageState, useRun } from '../../../core/hooks.ts';
 import { draftStoreOf, EMPTY_FORM, withBlankRows } from './draftStore.ts';
 import { CompareFields, OperationFields, type TxnRowProps } from './rows.tsx';
 import styles from './TxnForm.module.css';
@@ -38,7 +40,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
   const [problem, setProblem] = useState<DraftProblem | undefined>(undefined);
   const problemId = useId();
   const form = useRef<HTMLFormElement>(null);
-  const name = useFrame(({ members }) => members[member - 1]?.name ?? `n${member}`);
+  const name = memberName(member);
   const { names, internals } = useDisclosure();
 
   const request = usePageState((state) => state.txnForm);

@@ -1,11 +1,12 @@
 /** The variables of Figure 2's State box on one member, and what a crash would lose. Its height does not depend on the values. */
+
 import { shallow } from 'zustand/vanilla/shallow';
+import { memberName } from '../../../../base/index.ts';
 import { formatRange } from '../../../../i18n/index.ts';
 import { type Figure2State, type MemberFrame, membershipStatusOf } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useTimedFrame } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
-import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { MemberSelect } from '../shared/MemberSelect.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './MemberState.module.css';
@@ -15,12 +16,11 @@ const PEERS_PER_TABLE = 4;
 
 export function MemberState({ member: requested }: { readonly member: number }) {
   const texts = useMessages().rules.state;
-  const nameOf = useMemberName();
   const playhead = useTimedFrame((frame) => frame.time);
   const answer = useHistoryQuery(`${requested} ${playhead}`, (run, time) => run.query('figure2State', time, requested));
   // The name changes together with the values.
   const { member = requested, running: state, persistent: stored } = answer ?? {};
-  const voteOf = (vote: number) => (vote === 0 ? texts.none : nameOf(vote));
+  const voteOf = (vote: number) => (vote === 0 ? texts.none : memberName(vote));
 
   const persistent = {
     currentTerm: stored?.currentTerm,
@@ -54,9 +54,9 @@ export function MemberState({ member: requested }: { readonly member: number }) 
         {answer === undefined ? (
           <QueryPending />
         ) : state === undefined ? (
-          texts.down(nameOf(member))
+          texts.down(memberName(member))
         ) : (
-          texts.crash(nameOf(member), lost)
+          texts.crash(memberName(member), lost)
         )}
       </p>
     </div>
@@ -82,7 +82,6 @@ function Variables({ title, values }: { readonly title: string; readonly values:
 /** Has a column for every other member of the cluster, also while this one is not the leader. */
 function PeerIndexes({ member, peers }: Pick<Figure2State, 'member' | 'peers'>) {
   const texts = useMessages().rules.state;
-  const nameOf = useMemberName();
   const hasColumn = (other: MemberFrame) =>
     membershipStatusOf(other) !== 'removed' || peers.some((peer) => peer.member === other.ordinal);
   const ordinals = useFrame((frame) => frame.members.filter(hasColumn).map(({ ordinal }) => ordinal), shallow);
@@ -95,7 +94,7 @@ function PeerIndexes({ member, peers }: Pick<Figure2State, 'member' | 'peers'>) 
           <td>{texts.leaderOnly}</td>
           {columns.map((other) => (
             <th key={other} scope="col">
-              {nameOf(other)}
+              {memberName(other)}
             </th>
           ))}
         </tr>

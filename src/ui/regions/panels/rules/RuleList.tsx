@@ -19,14 +19,13 @@ interface RuleListProps {
   readonly showsDepartures: boolean;
   /** The run's unsafe switches, which strike out their rules. */
   readonly unsafe: Switches;
-  readonly nameOf: (member: number) => string;
   /** A member's variables, which go above the rule of the State box. */
   readonly state: ReactNode;
   /** The rules are buttons, with one tab stop. */
   readonly onChoose: (rule: AnyRule) => void;
 }
 
-export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onChoose }: RuleListProps) {
+export function RuleList({ decision, showsDepartures, unsafe, state, onChoose }: RuleListProps) {
   const columns = COLUMNS.map((column) =>
     column.map((section) => ({ section, rows: ruleRows(section, decision, unsafe, showsDepartures) })),
   );
@@ -57,7 +56,7 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
               {section === 'state' && state}
               <ul>
                 {rows.map((row) => (
-                  <Rule key={row.rule} row={row} nameOf={nameOf} member={decision?.member ?? 0} button={buttonProps(row.rule)} />
+                  <Rule key={row.rule} row={row} member={decision?.member ?? 0} button={buttonProps(row.rule)} />
                 ))}
               </ul>
             </div>
@@ -68,14 +67,14 @@ export function RuleList({ decision, showsDepartures, unsafe, nameOf, state, onC
   );
 }
 
-interface UsedRulesProps extends Pick<RuleListProps, 'unsafe' | 'nameOf'> {
+interface UsedRulesProps extends Pick<RuleListProps, 'unsafe'> {
   readonly decision: Decision;
   /** The rule that keeps its sentence where room is short. */
   readonly main: AnyRule | undefined;
 }
 
 /** The rules of one decision, under their headings. `fitRules` chooses how much of them is shown. */
-export function UsedRules({ decision, main, unsafe, nameOf }: UsedRulesProps) {
+export function UsedRules({ decision, main, unsafe }: UsedRulesProps) {
   return (
     <div className={styles.used}>
       {usedSections(decision, unsafe).map(({ section, rows }) => (
@@ -88,7 +87,7 @@ export function UsedRules({ decision, main, unsafe, nameOf }: UsedRulesProps) {
           <Heading section={section} />
           <ul>
             {rows.map((row) => (
-              <Rule key={row.rule} row={row} nameOf={nameOf} member={decision.member} isMain={row.rule === main} />
+              <Rule key={row.rule} row={row} member={decision.member} isMain={row.rule === main} />
             ))}
           </ul>
         </div>
@@ -115,7 +114,7 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
         <ol>
           {decision.uses.map((use) => {
             const row = { rule: use.rule, isDeparture: use.rule in DEPARTURES, use, outcome: use.outcome, removedBy: [] };
-            return <Rule key={use.rule} row={row} nameOf={(member) => `n${member}`} member={decision.member} />;
+            return <Rule key={use.rule} row={row} member={decision.member} />;
           })}
         </ol>
       </div>
@@ -125,14 +124,13 @@ export function DecisionSteps({ decision }: { readonly decision: Decision }) {
 
 interface RuleProps {
   readonly row: RuleRow;
-  readonly nameOf: (member: number) => string;
   /** The member that has used the rule. */
   readonly member: number;
   readonly button?: ComponentProps<'button'>;
   readonly isMain?: boolean;
 }
 
-function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, member, button, isMain }: RuleProps) {
+function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, member, button, isMain }: RuleProps) {
   const messages = useMessages();
   const texts = messages.rules;
   const [name, text] = texts.table[rule];
@@ -157,7 +155,7 @@ function Rule({ row: { rule, isDeparture, use, outcome, removedBy }, nameOf, mem
       {use && (
         <span className={styles.values}>
           {' '}
-          <UseSentence member={member} use={use} nameOf={nameOf} />
+          <UseSentence member={member} use={use} />
         </span>
       )}
     </>

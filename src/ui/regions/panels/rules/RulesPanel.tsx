@@ -1,6 +1,7 @@
 /** The Rules panel: the rules that have just decided, or all of the Raft paper's Figure 2 with a member's state. */
 
 import { useRef } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import { explainUse, ruleName } from '../../../../i18n/index.ts';
 import { type AnyRule, brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
@@ -10,7 +11,6 @@ import { formatClock } from '../../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useFrame, usePageState, useRun } from '../../../core/hooks.ts';
 import { scrollToShow } from '../../../core/rendering/scrollToShow.ts';
 import { useAfterLayout } from '../../../core/rendering/useAfterLayout.ts';
-import { useMemberName } from '../inspector/parts/useInspectorTexts.ts';
 import { usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { BugPicker } from './BugPicker.tsx';
@@ -25,7 +25,6 @@ export function RulesPanel() {
   const messages = useMessages();
   const texts = messages.rules;
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
-  const nameOf = useMemberName();
   const showsDepartures = usePageState((page) => page.showsDepartures);
   const isMaximized = useArrangement((shown) => shown.maximized === 'panel');
   const showsAll = usePageState((page) => page.showsAllRules) || isMaximized;
@@ -61,7 +60,7 @@ export function RulesPanel() {
     if (search?.status === 'none') return texts.noUse[search.direction](ruleName(messages, search.rule));
     if (decision === undefined) return texts.hint;
     const names = deciding.filter((rule) => showsAll || rule === current).map((rule) => ruleName(messages, rule));
-    const name = nameOf(decision.member);
+    const name = memberName(decision.member);
     const summary = texts.decidedBy(hasStopped ? texts.stoppedSince(name) : name, formatClock(decision.at), names);
     return decision.sent === undefined ? summary : texts.whySent(decision.sent.isInFlight, summary);
   }
@@ -86,14 +85,13 @@ export function RulesPanel() {
           <fieldset className={styles.members} aria-label={texts.decidingMembers}>
             {members.map((each) => (
               <button key={each} type="button" aria-pressed={each === decision?.member} onClick={() => chooseMember(each)}>
-                {nameOf(each)}
+                {memberName(each)}
               </button>
             ))}
           </fieldset>
         )}
         <p role="status" title={status}>
-          {status}{' '}
-          {decision && use && <span className="visually-hidden">{explainUse(messages, decision.member, use, nameOf).full}</span>}
+          {status} {decision && use && <span className="visually-hidden">{explainUse(messages, decision.member, use).full}</span>}
         </p>
         {current !== undefined &&
           (['previous', 'next'] as const).map((direction) => {
@@ -116,12 +114,11 @@ export function RulesPanel() {
             decision={decision}
             showsDepartures={showsDepartures}
             unsafe={unsafe}
-            nameOf={nameOf}
             state={<MemberState member={member} />}
             onChoose={(rule) => goToUse(rule, 'any')}
           />
         )}
-        {!showsAll && decision && <UsedRules decision={decision} main={inView} unsafe={unsafe} nameOf={nameOf} />}
+        {!showsAll && decision && <UsedRules decision={decision} main={inView} unsafe={unsafe} />}
         {!showsAll && !decision && <CommonRules onChoose={goToCommonRule} />}
       </section>
     </Panel>

@@ -7,11 +7,10 @@ import styles from './UseSentence.module.css';
 interface UseSentenceProps {
   readonly member: number;
   readonly use: RuleUse;
-  readonly nameOf: (member: number) => string;
 }
 
-export function UseSentence({ member, use, nameOf }: UseSentenceProps) {
-  const { full, citation } = explainUse(useMessages(), member, use, nameOf);
+export function UseSentence({ member, use }: UseSentenceProps) {
+  const { full, citation } = explainUse(useMessages(), member, use);
   return (
     <>
       {full}{' '}

@@ -1,5 +1,5 @@
 /** The translated labels of the plain diagram. Each list goes from the longest text to the shortest. */
-import { replaceControlChars, truncate } from '../../../../base/index.ts';
+import { memberName, replaceControlChars, truncate } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
 import type { CommandResult, ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
 
@@ -8,7 +8,7 @@ import type { PlainLabels } from '../layout/primitives.ts';
 type EventLabels = (event: SequenceEvent) => readonly string[];
 
 /** @param detailed the labels with Details, which are used where the plain diagram has none of its own */
-export function plainLabels(messages: Messages, nameOf: (member: number) => string, detailed: EventLabels): PlainLabels {
+export function plainLabels(messages: Messages, detailed: EventLabels): PlainLabels {
   const { plain: texts, roles } = messages.sequence;
   const shortPhases: Partial<Record<ExchangePhase['phase'], string>> = texts.shortPhases;
   const withShortTerm = (role: string, term: number) => messages.timeline.detailed(role, messages.timeline.shortTerms(term, term));
@@ -17,7 +17,7 @@ export function plainLabels(messages: Messages, nameOf: (member: number) => stri
       const name = phase === 'splitVote' ? texts.splitVote : messages.phases.names[phase];
       return [name, shortPhases[phase] ?? name];
     },
-    repair: ({ type, members }) => [texts.repairs[type](members.map(nameOf)), texts.shortRepairs[type]],
+    repair: ({ type, members }) => [texts.repairs[type](members.map(memberName)), texts.shortRepairs[type]],
     role({ role, term }) {
       if (role === 'stopped') return [texts.down];
       return role === 'preCandidate'
@@ -25,7 +25,7 @@ export function plainLabels(messages: Messages, nameOf: (member: number) => stri
         : [texts.withTerm(roles[role], term), withShortTerm(roles[role], term), roles[role]];
     },
     event: (event, exchange) =>
-      (event.type === 'message' ? messageLabels(messages, event, exchange) : otherLabels(messages, event, exchange, nameOf)) ??
+      (event.type === 'message' ? messageLabels(messages, event, exchange) : otherLabels(messages, event, exchange)) ??
       detailed(event),
     later: texts.later,
     noResponse: texts.noResponse,
@@ -72,7 +72,6 @@ function otherLabels(
   messages: Messages,
   event: Exclude<SequenceEvent, MessageEvent>,
   { counts, deletedWrites, results, path }: SequenceExchange,
-  nameOf: (member: number) => string,
 ): readonly string[] | undefined {
   const texts = messages.sequence.plain;
   const count = counts.get(event.id);
@@ -94,7 +93,7 @@ function otherLabels(
       return [...(first === undefined ? [] : [texts.deletes(first, others.length)]), texts.deletesFrom(event.index)];
     }
     case 'refusal': {
-      const ignores = messages.sequence.marks.ignores(nameOf(event.candidate));
+      const ignores = messages.sequence.marks.ignores(memberName(event.candidate));
       return [texts.because(ignores, texts.refusals[event.refusal.type]), ignores];
     }
     case 'role':
@@ -102,7 +101,7 @@ function otherLabels(
       if (event.role !== 'follower') return [];
       if (event.previous?.role === 'leader') return [texts.withTerm(texts.stepsDown, event.term), texts.stepsDown];
       if (event.leader === 0 || !path.has(event.id)) return [];
-      return [texts.withTerm(texts.follows(nameOf(event.leader)), event.term), texts.follows(nameOf(event.leader))];
+      return [texts.withTerm(texts.follows(memberName(event.leader)), event.term), texts.follows(memberName(event.leader))];
     case 'fsync':
       return [];
     default:

@@ -4,6 +4,7 @@
  */
 
 import { type PointerEvent, type RefObject, useRef, useState } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import { type Flight, type Frame, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -148,7 +149,6 @@ export function FlightTooltip({ tip, plan: { layout, partition } }: FlightToolti
   if (popups === undefined || hit === undefined || frame.time < hit.flight.sentAt) return undefined;
   const { at } = hit;
   const { from, to, term } = hit.flight;
-  const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const rejection = refusalOn(frame, hit.flight);
   const badge = faultBadgeOf(hit.flight);
   const close = () => {
@@ -160,7 +160,7 @@ export function FlightTooltip({ tip, plan: { layout, partition } }: FlightToolti
       {(anchor) => (
         <popups.Tooltip anchor={anchor} side="top" variant="label" onEscape={close}>
           <b>{describeFlight(hit.flight, messages.flight)}</b>
-          <span>{messages.flightRoute(name(from), name(to), term)}</span>
+          <span>{messages.flightRoute(memberName(from), memberName(to), term)}</span>
           {rejection !== undefined && <span>{headline.refused(rejection)}</span>}
           {badge !== undefined && <span>{messages.effects[badge]}</span>}
           {at.fate === 'dead' && <span>{messages.lost}</span>}

@@ -2,6 +2,7 @@
  * Places the cards beside the members. First, each card that must be shown reserves a place, whatever its text, so that cards do
  * not change sides when their texts change. Then each takes the largest of a few fixed forms that fits among the others.
  */
+import { memberName } from '../../../../base/index.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -179,5 +180,5 @@ function nameCard(view: ClientView, scene: CardScene, others: readonly CardPlace
 
 /** The member's name takes the room of the icon. */
 function withEndpoint(view: ClientView): ClientView {
-  return view.member === 0 ? view : { ...view, ordinal: 0, isNamed: true, endpoint: `→ n${view.member}` };
+  return view.member === 0 ? view : { ...view, ordinal: 0, isNamed: true, endpoint: `→ ${memberName(view.member)}` };
 }

@@ -1,6 +1,7 @@
 /** Hooks for the list of clients: whether the stage has one, its font, and its clients with the keys that they know. */
 
 import { useCallback, useMemo } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import { type KnownKeys, withoutMarks } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
@@ -39,7 +40,7 @@ export function useListedClients(): readonly ListedClient[] {
   const views = useClientViews((all) => all, watchers);
   // A client with requests at several members has a card for each, and its keys on the first.
   return views.map((view) => ({
-    view: view.member === 0 ? view : { ...view, endpoint: `→ n${view.member}` },
+    view: view.member === 0 ? view : { ...view, endpoint: `→ ${memberName(view.member)}` },
     known: known?.find(({ client }) => view === views.find(({ ordinal }) => ordinal === client)),
   }));
 }

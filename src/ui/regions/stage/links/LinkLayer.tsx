@@ -69,7 +69,6 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
   );
   const shared = { layout, onPress, onMenu, onHover };
   const controls = views.map((view) => view.showsControls && <LinkControls key={`${view.a}-${view.b}`} view={view} {...shared} />);
-  const name = (member: number) => `n${member}`;
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
@@ -80,7 +79,7 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
             key={`${view.a}-${view.b}`}
             view={view}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
-            label={[describeLink(view, name, messages), ...view.rules].join('. ')}
+            label={[describeLink(view, messages), ...view.rules].join('. ')}
             refFor={roving.refFor}
             {...shared}
             onMove={roving.move}

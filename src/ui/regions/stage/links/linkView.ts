@@ -1,5 +1,6 @@
 /** The view model of a link, and its accessible label. */
 
+import { memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import { areTogether, type Frame, isLeaderNow, isWalled } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
@@ -64,18 +65,19 @@ function emphasisOf(frame: Frame, ends: readonly number[], hasRoles: boolean): L
 /** The accessible label of a link: whether it is open, cut or slow. */
 export function describeLink(
   { a, b, cut, latency }: Pick<LinkView, 'a' | 'b' | 'cut' | 'latency'>,
-  name: (member: number) => string,
   messages: StageMessages,
 ): string {
   const ms = latency === undefined ? undefined : latency / 1_000;
   switch (cut) {
     case 'none':
-      return ms === undefined ? messages.linkOpen(name(a), name(b)) : messages.linkSlow(name(a), name(b), ms);
+      return ms === undefined
+        ? messages.linkOpen(memberName(a), memberName(b))
+        : messages.linkSlow(memberName(a), memberName(b), ms);
     case 'both':
-      return messages.linkCut(name(a), name(b));
+      return messages.linkCut(memberName(a), memberName(b));
     case 'forward':
-      return messages.linkCutOneWay(name(a), name(b), ms);
+      return messages.linkCutOneWay(memberName(a), memberName(b), ms);
     case 'backward':
-      return messages.linkCutOneWay(name(b), name(a), ms);
+      return messages.linkCutOneWay(memberName(b), memberName(a), ms);
   }
 }

@@ -1,4 +1,5 @@
 /** The menu of a clicked message. It stays where the click was, and keeps its items after the message has arrived. */
+import { memberName } from '../../../../base/index.ts';
 import type { MessageDetails } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -29,7 +30,7 @@ export function MessageMenu(props: MessageMenuProps) {
 function OpenMenu({ hit: { flight, at }, message, onClose }: MessageMenuProps & { readonly message: MessageDetails }) {
   const app = useApp();
   const { stage } = useMessages();
-  const route = stage.flightRoute(`n${flight.from}`, `n${flight.to}`, flight.term);
+  const route = stage.flightRoute(memberName(flight.from), memberName(flight.to), flight.term);
   const faults = useMessageFaults(message).map((item) => ({ ...item, icon: ICONS[item.id], fault: item.id !== 'release' }));
   const act = () => app.inspect({ type: 'flight', flight: flight.id, sentAt: flight.sentAt });
   const inspect: StageMenuItem = { id: 'inspect', text: stage.inspectMessage, note: route, icon: 'inspect', fault: false, act };

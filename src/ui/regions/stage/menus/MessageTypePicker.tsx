@@ -1,5 +1,7 @@
 /** A card for choosing a type of message and a direction of a link, and whether to drop or hold those messages. */
+
 import { useEffect, useRef, useState } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import { type LinkMessageType, RAFT_MESSAGE_TYPES } from '../../../../view/index.ts';
 import type { Fault, Links } from '../../../../workers/index.ts';
 import { Button } from '../../../components/Button.tsx';
@@ -10,19 +12,18 @@ import styles from './MemberPicker.module.css';
 interface MessageTypePickerProps {
   /** The direction that is chosen initially. */
   readonly ends: readonly [number, number];
-  readonly name: (member: number) => string;
   readonly onChoose: (fault: Fault) => void;
 }
 
-export function MessageTypePicker({ ends: [a, b], name, onChoose }: MessageTypePickerProps) {
+export function MessageTypePicker({ ends: [a, b], onChoose }: MessageTypePickerProps) {
   const texts = useMessages().stage.messageFaults;
   const [message, setMessage] = useState<LinkMessageType>('MsgApp');
   const [direction, setDirection] = useState(0);
   const first = useRef<HTMLSelectElement>(null);
   useEffect(() => first.current?.focus(), []); // the menu item that had the focus is gone
   const directions: readonly (readonly [string, Links])[] = [
-    [`${name(a)} → ${name(b)}`, [[a, b]]],
-    [`${name(b)} → ${name(a)}`, [[b, a]]],
+    [`${memberName(a)} → ${memberName(b)}`, [[a, b]]],
+    [`${memberName(b)} → ${memberName(a)}`, [[b, a]]],
     [texts.bothWays, bothWays([[a, b]])],
   ];
   const links = directions[direction]?.[1] ?? [];

@@ -1,6 +1,7 @@
 /** The menus of members, links and messages. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 
 import { useState } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import type { Frame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
@@ -80,11 +81,10 @@ function LinkMenu({ link: { a, b, at }, onClose }: { readonly link: LinkMenuTarg
   const messages = useMessages().stage;
   const frame = useMenuFrame();
   const challenge = usePageState((page) => page.challengeActions);
-  const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const onDone = () => onClose(true);
   return (
     <MenuPopover
-      label={messages.linkMenu(name(a), name(b))}
+      label={messages.linkMenu(memberName(a), memberName(b))}
       groups={offeredItems(linkMenuItems(a, b, { frame, messages, actions, onDone }), challenge)}
       center={at}
       radius={18}

@@ -1,5 +1,6 @@
 /** Builds the items of the member and link menus. */
 
+import { memberName } from '../../../../base/index.ts';
 import {
   cutState,
   freeSlot,
@@ -167,7 +168,7 @@ function membershipItems(member: MemberFrame, { frame, messages, actions, onDone
     remove: { type: 'remove', member: ordinal },
   } as const;
   const list = membershipOptions(frame, member).map(({ id, disabledReason }) => {
-    const text = id === 'replace' ? messages.replace(free === undefined ? undefined : `n${free}`) : messages[id];
+    const text = id === 'replace' ? messages.replace(free === undefined ? undefined : memberName(free)) : messages[id];
     const act = {
       transferLeadership: () => actions.transferLeadership(ordinal),
       promote: () => actions.promote(ordinal),
@@ -218,7 +219,6 @@ function inspectorItems(
 export function linkMenuItems(a: number, b: number, context: MenuContext): readonly (readonly StageMenuItem[])[] {
   const { frame, messages, actions, onDone } = context;
   const cut = cutState(frame, a, b);
-  const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const list: StageMenuItem[] = [];
   const add = (id: string, text: string, icon: StageMenuItem['icon'], act: () => void) =>
     list.push({ id, text, icon, fault: icon === 'cut' || icon === 'slow', act: chain(act, onDone) });
@@ -228,7 +228,7 @@ export function linkMenuItems(a: number, b: number, context: MenuContext): reado
     [b, a, cut === 'backward'],
   ] as const) {
     if (!isAlreadyCut)
-      add(`cut-${from}-${to}`, messages.cutOneWay(name(from), name(to)), 'cut', () => actions.cutLink(from, to, true));
+      add(`cut-${from}-${to}`, messages.cutOneWay(memberName(from), memberName(to)), 'cut', () => actions.cutLink(from, to, true));
   }
   if (cut !== 'none') add('heal', messages.heal, 'heal', () => actions.healLink(a, b));
   if (linkDelayOf(frame, a, b) !== undefined)

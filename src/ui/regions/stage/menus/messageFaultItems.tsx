@@ -28,8 +28,7 @@ export function messageFaultItems(a: number, b: number, { frame, messages, actio
     onDone();
   };
   const isLeader = frame.members[b - 1]?.role === 'leader';
-  const name = (member: number) => frame.members[member - 1]?.name ?? '';
-  const picker = <MessageTypePicker ends={isLeader ? [b, a] : [a, b]} name={name} onChoose={inject} />;
+  const picker = <MessageTypePicker ends={isLeader ? [b, a] : [a, b]} onChoose={inject} />;
   const byType: StageMenuItem[] = [{ id: 'by-type', text: texts.byType, icon: 'message', fault: true, act: () => {}, picker }];
   if (rules.some((rule) => 'message' in rule))
     byType.push({ id: 'release', text: texts.release, icon: 'heal', fault: false, act: () => inject({ type: 'release', links }) });

@@ -1,4 +1,5 @@
 /** Places the labels of link faults. */
+import { memberName } from '../../../../base/index.ts';
 import { HOLD_POINT } from '../../../../view/index.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { createPlacer } from '../geometry/labelPlacer.ts';
@@ -76,7 +77,10 @@ export function placeFaultLabels(
       link &&
       place({ candidates: [1, 1.5, 2].flatMap((factor) => candidates.map((rect) => besideLink(rect, layout, link, factor))) });
     // A label that has no room at its link names the link, or it would be taken for another's.
-    const named = () => (link && !isSetting ? near(scissorsPosition(layout, ...link), `n${link[0]}–n${link[1]}\n${forms[0]}`) : []);
+    const named = () =>
+      link && !isSetting
+        ? near(scissorsPosition(layout, ...link), `${memberName(link[0])}–${memberName(link[1])}\n${forms[0]}`)
+        : [];
     const placeAmong = (rects: typeof candidates) => place({ candidates: rects.filter(missesQueues), isOpaque: true });
     const placed = beside ?? placeAmong(candidates) ?? placeAmong(named());
     return placed === undefined ? [] : { ...placed, ...(isSetting && { isSetting }) };

@@ -1,7 +1,7 @@
 /** The button at each member that moves it to the other side of a partition. */
 
 import type { CSSProperties } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
+import { deepEqual, memberName } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useSelection, useStageTool } from '../../../core/hooks.ts';
@@ -38,7 +38,7 @@ export function useSideMoves(): SideMoves | undefined {
     sides,
     showsAll,
     move: (member) =>
-      isAlone(sides, member) ? actions.refuse(messages.reason.aloneOnSide(`n${member}`)) : actions.moveToOtherSide(member),
+      isAlone(sides, member) ? actions.refuse(messages.reason.aloneOnSide(memberName(member))) : actions.moveToOtherSide(member),
   };
 }
 
@@ -61,8 +61,8 @@ export function MoveButtons({ layout, moves }: { readonly layout: StageLayout; r
           // The type omits custom properties.
           style={{ left: x, top: y, width, height, '--angle': `${place.angle.toFixed(2)}rad` } as CSSProperties}
           tabIndex={roving.tabbable === id ? 0 : -1}
-          title={messages.moveToOtherSide(`n${id}`)}
-          aria-label={messages.moveToOtherSide(`n${id}`)}
+          title={messages.moveToOtherSide(memberName(place.ordinal))}
+          aria-label={messages.moveToOtherSide(memberName(place.ordinal))}
           aria-disabled={isAlone(moves.sides, place.ordinal)}
           data-move-member={id}
           data-shown={moves.showsAll || hovered === place.ordinal}

@@ -1,7 +1,7 @@
 /** Draws partitions: the shading and labels of islands, walls with their remove buttons, the one-way arc, and a drag's preview. */
 
 import { AnimatePresence, m } from 'framer-motion';
-import { deepEqual } from '../../../../base/index.ts';
+import { deepEqual, memberName } from '../../../../base/index.ts';
 import { type Frame, type IslandAbility, islandAbility } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -162,7 +162,7 @@ export function DraggedMember({ ordinal, x, y, radius }: Point & { readonly ordi
   return (
     <g className={styles.dragged} transform={`translate(${x} ${y})`} data-dragged-member={ordinal}>
       <circle r={radius} />
-      <text fontSize={Math.max(12, 0.7 * radius)}>n{ordinal}</text>
+      <text fontSize={Math.max(12, 0.7 * radius)}>{memberName(ordinal)}</text>
     </g>
   );
 }

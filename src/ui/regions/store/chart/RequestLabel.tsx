@@ -24,17 +24,16 @@ interface RequestLabelProps {
   /** The chart's width, em. */
   readonly width: number;
   readonly sender: number | undefined;
-  readonly nameOf: (member: number) => string;
 }
 
-export function RequestLabel({ request, store, share, width, sender, nameOf }: RequestLabelProps) {
+export function RequestLabel({ request, store, share, width, sender }: RequestLabelProps) {
   const messages = useMessages();
   const { storeDetails, log } = useDrawn();
   const { state, compares } = request;
   // The first false compare decides, so it is always among those shown.
   const end = Math.max(MAX_COMPARES, compares.findIndex(({ holds }) => holds === false) + 1);
   const shown = compares.slice(end - MAX_COMPARES, end);
-  const source = describeSource(messages.storeChart, store, nameOf, storeDetails);
+  const source = describeSource(messages.storeChart, store, storeDetails);
   const name = sender === undefined ? undefined : messages.clientName(sender);
   const isMarked = useMention(`client ${sender ?? 0}`);
   const prefix = name && <>{isMarked ? <b data-mentioned>{name}</b> : name}: </>;
@@ -80,7 +79,7 @@ export function RequestLabel({ request, store, share, width, sender, nameOf }: R
           </code>
           <b>
             <span>
-              {describeOutcome(messages, request, nameOf, Boolean(storeDetails ?? log))}
+              {describeOutcome(messages, request, Boolean(storeDetails ?? log))}
               {source && <span className={styles.source}> ({source})</span>}
             </span>
           </b>

@@ -1,6 +1,7 @@
 /** Draws a window of an MVCC store, keys down and revisions across, with a request and the watches. It needs no run. */
 
 import { memo, useEffect, useMemo, useRef } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import type { StoreChartData } from '../../../../view/index.ts';
 import { ProposedCommand } from '../../../components/proposal/ProposedCommand.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -46,7 +47,6 @@ interface StoreChartProps extends VersionGridOptions {
   readonly suggestsCommand?: boolean;
   /** The request's client, if it has a name. */
   readonly sender?: number | undefined;
-  readonly nameOf?: (member: number) => string;
   readonly onChooseRevision?: (revision: number | undefined) => void;
   readonly onSelectionOutOfView?: (bar: SelectedBar) => void;
   /** Reports the size of the window to query. */
@@ -54,15 +54,7 @@ interface StoreChartProps extends VersionGridOptions {
 }
 
 export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
-  const {
-    data: queried,
-    selectedBar,
-    scroll = {},
-    chosenRevision,
-    highlightedRevisions = [],
-    animates = false,
-    nameOf = (member) => `n${member}`,
-  } = props;
+  const { data: queried, selectedBar, scroll = {}, chosenRevision, highlightedRevisions = [], animates = false } = props;
   const { onScroll, onChooseRevision, onCapacity } = props;
   const { storeChart: messages, panels } = useMessages();
   const box = useRef<HTMLDivElement>(null);
@@ -98,7 +90,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
       data-animates={animates || undefined}
     >
       {data === undefined && !props.isEmpty && <p className={styles.empty}>{panels.loading}</p>}
-      {data?.isUp === false && <p className={styles.empty}>{messages.stopped(nameOf(data.member))}</p>}
+      {data?.isUp === false && <p className={styles.empty}>{messages.stopped(memberName(data.member))}</p>}
       {data && layout && (
         <>
           <ChartRuler
@@ -137,11 +129,10 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
             sender={props.sender}
             width={space.width}
             share={(columnCentre(layout, marked) ?? 0) / space.width}
-            nameOf={nameOf}
           />
         )}
-        {data?.lag && <p className={styles.lag}>{messages.behind(nameOf(data.member), data.lag)}</p>}
-        {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} nameOf={nameOf} />}
+        {data?.lag && <p className={styles.lag}>{messages.behind(memberName(data.member), data.lag)}</p>}
+        {data && layout && <WatchLanes data={data} columns={layout} maxLanes={space.maxLanes} />}
       </div>
       {(data ? data.isUp && data.rowCount === 0 && data.lag === undefined && !request?.compares.length : props.isEmpty) && (
         <p className={styles.empty}>

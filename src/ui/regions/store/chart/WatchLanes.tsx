@@ -1,4 +1,5 @@
 /** A lane for each watch: a line from its start revision, a dot for each change in view, and its counts in words. */
+import { memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import type { StoreChartData, WatchLane } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -15,10 +16,9 @@ interface WatchLanesProps {
   readonly data: StoreChartData;
   readonly columns: ChartColumns;
   readonly maxLanes: number;
-  readonly nameOf: (member: number) => string;
 }
 
-export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps) {
+export function WatchLanes({ data, columns, maxLanes }: WatchLanesProps) {
   const { storeChart, clientName } = useMessages();
   const messages = storeChart.watch;
   const isDrawn = (lane: WatchLane) => Number(lane.call === data.request?.call);
@@ -70,7 +70,7 @@ export function WatchLanes({ data, columns, maxLanes, nameOf }: WatchLanesProps)
             {joinParts([
               member > 0 &&
                 !data.isolatedClients?.includes(client) &&
-                messages.on(nameOf(member) + (lag ? ` (rev ${lag.revision})` : '')),
+                messages.on(memberName(member) + (lag ? ` (rev ${lag.revision})` : '')),
               describeStart(messages, lane),
             ])}
           </span>

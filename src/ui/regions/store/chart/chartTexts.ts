@@ -1,5 +1,5 @@
 /** The words on the chart: on a bar, below a key, and on the request's line. */
-import { shortHex } from '../../../../base/index.ts';
+import { memberName, shortHex } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
 import {
   type DrawnCompare,
@@ -195,30 +195,20 @@ export function pastReads(request: DrawnRequest | undefined): readonly DrawnOper
  * The request's member if the store is another's, and a read that this store could not answer. `namesStore`: the page says whose
  * store it is.
  */
-export function describeSource(
-  { request: words }: ChartMessages,
-  data: StoreChartData,
-  nameOf: (member: number) => string,
-  namesStore = false,
-): string {
+export function describeSource({ request: words }: ChartMessages, data: StoreChartData, namesStore = false): string {
   const { result, state, operations = [] } = data.request ?? {};
   if (result === undefined || result.type === 'lock') return '';
   const compacted = operations.find(({ type, revision }) => type === 'get' && markedRevision(data, revision) !== revision);
   // The outcome of a stale read names its member.
   const isOther = result.member > 0 && result.member !== data.member && !('stale' in result && result.stale !== undefined);
   return joinParts([
-    isOther && (namesStore || compacted) && (state === 'ok' ? words.answeredBy : words.sentTo)(nameOf(result.member)),
-    compacted && words.compactedOn(nameOf(data.member), compacted.revision),
+    isOther && (namesStore || compacted) && (state === 'ok' ? words.answeredBy : words.sentTo)(memberName(result.member)),
+    compacted && words.compactedOn(memberName(data.member), compacted.revision),
   ]);
 }
 
 /** The request's result, and the revision that it concerns. */
-export function describeOutcome(
-  messages: Messages,
-  request: DrawnRequest,
-  nameOf: (member: number) => string,
-  hasDetails = true,
-): string {
+export function describeOutcome(messages: Messages, request: DrawnRequest, hasDetails = true): string {
   const { request: words, revision: revisionWord } = messages.storeChart;
   const { state, result, writeRevision, operations } = request;
   if (state === 'waiting' && result === undefined) return words.waiting;
@@ -231,7 +221,7 @@ export function describeOutcome(
   if (request.lease !== '' && writeRevision === 0) return joinParts([short, messages.storeChart.lease(shortHex(request.lease))]);
   if (writeRevision > 0) return joinParts([short, `${revisionWord} ${writeRevision}`]);
   if (result !== undefined && 'stale' in result && result.stale !== undefined)
-    return joinParts([short, words.readFrom(nameOf(result.member), result.revision)]);
+    return joinParts([short, words.readFrom(memberName(result.member), result.revision)]);
   if (request.succeeded !== undefined || operations[0]?.type === 'delete') return joinParts([short, words.unchanged]);
   return joinParts([short, operations[0]?.type === 'get' && words.read(request.revision)]);
 }

@@ -1,5 +1,7 @@
 /** The Store's keys: the queues of locks, a prefix filter, and the table of one member's keys at the chosen revision. */
+
 import { useState } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import type { KeyListing } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -84,7 +86,7 @@ function NoKeys({ listing: { prefix, revision, isNewest } }: { readonly listing:
 function MemberDown({ member }: { readonly member: number }) {
   const text = useMessages().storeDetails;
   const { arrangement } = useApp();
-  const name = useFrame((frame) => frame.members[member - 1]?.name ?? `n${member}`);
+  const name = memberName(member);
   const hasStarted = useFrame((frame) => frame.members[member - 1]?.hasStarted ?? true);
   const other = useFrame((frame) => frame.members.find((each) => each.health === 'up' && each.ordinal !== member));
   return (

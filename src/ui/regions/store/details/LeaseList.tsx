@@ -4,10 +4,11 @@
  */
 
 import { useRef } from 'react';
+import { memberName } from '../../../../base/index.ts';
 import { leaseClock, type PastLease } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
+import { usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
@@ -25,7 +26,7 @@ export function LeaseList({ member }: { readonly member: number }) {
   const { actions } = useApp();
   const revision = useRunState((state) => state.revision);
   const leases = useHistoryQuery(`${revision}`, (run, time) => run.query('leases', time));
-  const clockOwner = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
+  const clockOwner = memberName(leases?.clock);
   const expired = useExpiredLeases();
   if (leases === undefined) {
     return (

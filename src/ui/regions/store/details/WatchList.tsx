@@ -1,7 +1,7 @@
 /** The Store's watches: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
 
 import type { ReactNode } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
+import { deepEqual, memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
@@ -38,7 +38,6 @@ export function WatchList() {
   const followed = usePageState((state) => state.followedKey);
   const revision = useRunState((state) => state.revision);
   const watches = useHistoryQuery(`${revision}`, (run, time) => run.query('watches', time));
-  const names = useFrame((frame) => frame.members.map((member) => member.name), deepEqual);
   /** Watches with an event in flight to their client. */
   const receiving = useFrame(
     (frame) =>
@@ -77,7 +76,7 @@ export function WatchList() {
           <OpenWatchItem
             key={`${watch.member} ${watch.call}`}
             watch={watch}
-            name={names[watch.member - 1] ?? ''}
+            name={memberName(watch.member)}
             isReceiving={receiving.includes(watch.call)}
             highlighted={isHighlighted(watch)}
             events={eventsOf(watch)}

@@ -1,5 +1,5 @@
 /** Words the parts of a run's summary, for the chart and for screen readers. Of several forms, the longest comes first. */
-import { roundedDurationText, truncate } from '../../../../base/index.ts';
+import { memberName, roundedDurationText, truncate } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import type { LinkSpan, RequestSummary, StateSpan } from '../../../../view/index.ts';
 import type { Span } from '../geometry.ts';
@@ -31,7 +31,7 @@ export function stateForms(texts: Texts, span: StateSpan, end: number, firstTerm
 
 export function linkForms(texts: Texts, span: LinkSpan, end: number): readonly string[] {
   const { condition } = span;
-  const name = 'peer' in condition ? texts.links[condition.type](`n${condition.peer}`) : texts.links[condition.type];
+  const name = 'peer' in condition ? texts.links[condition.type](memberName(condition.peer)) : texts.links[condition.type];
   const forms = [texts.detailed(name, durationOf(texts, [span], end)), name];
   return condition.type === 'cutOff' ? forms : [...forms, texts.links.short];
 }
@@ -47,7 +47,7 @@ export function requestForms(texts: Texts, request: RequestSummary): readonly st
   const [withoutFlags = text] = text.split(' --');
   const command = truncate(withoutFlags, MAX_COMMAND_LENGTH);
   const [name = command] = command.split(' ');
-  const longest = hasFailed(request) && member > 0 ? texts.via(command, `n${member}`) : command;
+  const longest = hasFailed(request) && member > 0 ? texts.via(command, memberName(member)) : command;
   return [longest, command, name].map((each) => texts.named(each, ending));
 }
 

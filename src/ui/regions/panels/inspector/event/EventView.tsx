@@ -1,5 +1,6 @@
 /** The inspector's view of a causal event: what happened, why, and what it caused. A message's events show the message. */
 
+import { memberName } from '../../../../../base/index.ts';
 import { formatAction } from '../../../../../i18n/index.ts';
 import { type CausalEvent, describeAction, type EventRef, eventFields } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -13,7 +14,7 @@ import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, LinkButton, Note } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
-import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
 import { Why } from '../why/Why.tsx';
 
@@ -72,7 +73,6 @@ function EventDetails({ event }: { readonly event: CausalEvent }) {
 function Effects({ eventRef }: { readonly eventRef: EventRef }) {
   const texts = useInspectorTexts();
   const titleOf = useEventTitle();
-  const nameOf = useMemberName();
   const follow = useFollowCause();
   const run = useRun();
   const until = useDisclosedUntil();
@@ -86,8 +86,9 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
         {effects.slice(0, MAX_EFFECTS).map((effect) => (
           <li key={effect.id}>
             <LinkButton onClick={() => follow({ type: 'event', ref: { id: effect.id, at: effect.at } }, effect.at)}>
-              <Code>{formatClock(effect.at)}</Code> {'flight' in effect && `${nameOf(effect.from)} → ${nameOf(effect.to)} · `}
-              {'member' in effect && effect.member !== 0 && `${nameOf(effect.member)} · `}
+              <Code>{formatClock(effect.at)}</Code>{' '}
+              {'flight' in effect && `${memberName(effect.from)} → ${memberName(effect.to)} · `}
+              {'member' in effect && effect.member !== 0 && `${memberName(effect.member)} · `}
               {titleOf(effect)}
             </LinkButton>
           </li>
@@ -101,14 +102,11 @@ function Effects({ eventRef }: { readonly eventRef: EventRef }) {
 function useEventTitle(): (event: CausalEvent) => string {
   const messages = useMessages();
   const { event: texts, message } = useInspectorTexts();
-  const nameOf = useMemberName();
   return (event) => {
     if (event.kind === 'timer') return texts.timers[event.timer];
     if (event.kind === 'vote') return texts.vote(event.isPreVote, event.outcome);
     if (event.kind === 'message') return messageNameOf(message, event.message.type);
     const action = event.kind === 'action' ? describeAction(event.action) : undefined;
-    return action === undefined
-      ? texts.kinds[event.kind]
-      : `${texts.kinds.action} · ${formatAction(messages, action, nameOf).pending}`;
+    return action === undefined ? texts.kinds[event.kind] : `${texts.kinds.action} · ${formatAction(messages, action).pending}`;
   };
 }

@@ -1,15 +1,16 @@
 /** What a member did with a message: the rule that decided and what changed, and in detail the other rules and its whole state. */
+import { memberName } from '../../../../../base/index.ts';
 import type { Handling, MessageDetails, RuleUse, StateField } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { UseSentence } from '../../rules/UseSentence.tsx';
 import { Field, Fields, Note, Section } from '../parts/parts.tsx';
-import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import { Replies } from './Replies.tsx';
 
 export function Effect({ member, handling }: { readonly member: number; readonly handling: Handling }) {
   const texts = useInspectorTexts().message;
-  const name = useMemberName()(member);
+  const name = memberName(member);
   const { verdict, deleted, appended, changes, hasThrown } = handling;
   return (
     <>
@@ -33,7 +34,7 @@ export function Delivery({
   readonly playhead: number;
 }) {
   const texts = useInspectorTexts().message;
-  const name = useMemberName()(to);
+  const name = memberName(to);
   if (fate.type !== 'received') return <p>{texts.sent(formatClock(sentAt))}</p>;
   const { handling, replies, unsentReplies } = fate;
   const otherUses = handling?.uses.filter(({ rule }) => rule !== handling.verdict?.rule);
@@ -58,10 +59,9 @@ export function Delivery({
 }
 
 function Rule({ member, use }: { readonly member: number; readonly use: RuleUse }) {
-  const nameOf = useMemberName();
   return (
     <p data-rule={use.rule}>
-      <UseSentence member={member} use={use} nameOf={nameOf} />
+      <UseSentence member={member} use={use} />
     </p>
   );
 }

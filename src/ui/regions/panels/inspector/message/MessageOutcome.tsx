@@ -1,6 +1,6 @@
 /** What has become of a message at the playhead. */
 
-import { unreachable } from '../../../../../base/index.ts';
+import { memberName, unreachable } from '../../../../../base/index.ts';
 import { isPaused, type MessageDetails } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
@@ -8,7 +8,7 @@ import { useActivity, useFrame, useRun } from '../../../../core/hooks.ts';
 import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { LinkButton } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
-import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { Effect } from './MessageHandling.tsx';
 
 interface OutcomeProps {
@@ -18,7 +18,6 @@ interface OutcomeProps {
 
 export function MessageOutcome({ message, playhead }: OutcomeProps) {
   const texts = useInspectorTexts().message;
-  const nameOf = useMemberName();
   const follow = useFollowCause();
   const { flight, sentAt, to, fate } = message;
   switch (fate.type) {
@@ -32,7 +31,7 @@ export function MessageOutcome({ message, playhead }: OutcomeProps) {
     case 'held':
       return <p>{texts.held}</p>;
     case 'lost':
-      return <p>{texts.lost(nameOf(to))}</p>;
+      return <p>{texts.lost(memberName(to))}</p>;
     case 'inFlight':
       return <InFlight message={message} playhead={playhead} arrivesAt={fate.arrivesAt} />;
     case 'received':
@@ -44,7 +43,7 @@ export function MessageOutcome({ message, playhead }: OutcomeProps) {
 
 function InFlight({ message: { flight, sentAt, to }, playhead, arrivesAt }: OutcomeProps & { readonly arrivesAt: number }) {
   const texts = useInspectorTexts().message;
-  const name = useMemberName()(to);
+  const name = memberName(to);
   const run = useRun();
   const { scheduler } = useApp();
   const follow = useFollowCause();

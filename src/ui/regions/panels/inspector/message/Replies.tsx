@@ -1,10 +1,12 @@
 /** Links to the messages that a member sent because of the inspected one. */
+
 import type { ReactNode } from 'react';
+import { memberName } from '../../../../../base/index.ts';
 import type { MessageDetails, MessageName } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { LinkButton } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
-import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
 import { messageNameOf } from './messageName.ts';
 
@@ -29,7 +31,6 @@ export function ResponseLink({
 
 export function Replies({ replies, playhead }: { readonly replies: readonly MessageName[]; readonly playhead: number }) {
   const texts = useInspectorTexts().message;
-  const nameOf = useMemberName();
   const notesOf = ({ type, sentAt, isRejection }: MessageName) => [
     isRejection !== undefined && (isRejection ? texts.rejected : type === 'MsgAppResp' ? texts.accepted : texts.granted),
     sentAt > playhead && texts.sentLater(formatClock(sentAt)),
@@ -40,7 +41,7 @@ export function Replies({ replies, playhead }: { readonly replies: readonly Mess
         <li key={reply.flight}>
           <span aria-hidden="true">↳ </span>
           <ReplyLink reply={reply} playhead={playhead}>
-            {texts.reply(messageNameOf(texts, reply.type), nameOf(reply.to))}
+            {texts.reply(messageNameOf(texts, reply.type), memberName(reply.to))}
           </ReplyLink>{' '}
           <span className={styles.secondary}>{notesOf(reply).filter(Boolean).join(' · ')}</span>
         </li>

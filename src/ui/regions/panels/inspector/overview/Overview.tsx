@@ -1,7 +1,7 @@
 /** The inspector while nothing is selected: says what can be clicked, and offers the same items as buttons. */
 
 import { useState } from 'react';
-import { deepEqual } from '../../../../../base/index.ts';
+import { deepEqual, memberName } from '../../../../../base/index.ts';
 import {
   clusterQuestions,
   type Flight,
@@ -24,7 +24,7 @@ import { memberPairs } from '../../../stage/geometry/layout.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
-import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
 import { WhyLink } from '../why/WhyLink.tsx';
 
@@ -81,7 +81,6 @@ function Members() {
 /** The latest elections that were won up to the playhead. */
 function Elections() {
   const texts = useInspectorTexts().overview;
-  const nameOf = useMemberName();
   const follow = useFollowCause();
   const run = useRun();
   const time = usePublishedFrame((frame) => frame.time);
@@ -94,7 +93,7 @@ function Elections() {
         {latest.map(({ member, term, from }) => (
           <li key={`${member} ${from}`}>
             <LinkButton onClick={() => follow({ type: 'question', subject: { type: 'campaign', member, term }, askedAt: time })}>
-              {texts.election(nameOf(member), term)}
+              {texts.election(memberName(member), term)}
             </LinkButton>
           </li>
         ))}
@@ -117,7 +116,6 @@ function Questions() {
 function Faults() {
   const texts = useInspectorTexts();
   const { stage } = useMessages();
-  const nameOf = useMemberName();
   const frame = usePublishedFrame((current) => current);
   const links = memberPairs(presentOrdinals(frame)).filter(
     ([a, b]) => (!isLinked(frame, a, b) && !isWalled(frame, a, b)) || linkDelayOf(frame, a, b) !== undefined,
@@ -133,7 +131,7 @@ function Faults() {
         ))}
         {links.map(([a, b]) => (
           <InspectLink key={`${a}-${b}`} item={{ type: 'link', a, b }}>
-            {stage.linkMenu(nameOf(a), nameOf(b))}
+            {stage.linkMenu(memberName(a), memberName(b))}
           </InspectLink>
         ))}
       </div>
@@ -162,7 +160,6 @@ function OpenRequests() {
 export function FlightList({ flights }: { readonly flights: readonly Flight[] }) {
   const texts = useInspectorTexts().overview;
   const { stage } = useMessages();
-  const nameOf = useMemberName();
   const run = useRun();
   const [held, setHeld] = useState<readonly Flight[] | undefined>(undefined);
   const isHeartbeat = ({ kind }: Flight) => Number(kind.startsWith('heartbeat'));
@@ -180,7 +177,7 @@ export function FlightList({ flights }: { readonly flights: readonly Flight[] })
       {shown.slice(0, MAX_MESSAGES).map((flight) => (
         <li key={flight.id}>
           <InspectLink item={{ type: 'flight', flight: flight.id, sentAt: flight.sentAt }}>
-            {nameOf(flight.from)} → {nameOf(flight.to)} · {describeFlight(flight, stage.flight)}
+            {memberName(flight.from)} → {memberName(flight.to)} · {describeFlight(flight, stage.flight)}
           </InspectLink>
           {flight.fault === 'held' && flight.lostAt === undefined && (
             <span className={styles.secondary}> {stage.effects.held}</span>

@@ -1,5 +1,6 @@
 /** The inspector's views of a link, a partition and a revision, which need only the frame and the journal. */
 
+import { memberName } from '../../../../../base/index.ts';
 import { formatAction } from '../../../../../i18n/index.ts';
 import {
   describeAction,
@@ -19,7 +20,7 @@ import { usePublishedFrame, useRun } from '../../../../core/hooks.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Code, Field, Fields, InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
-import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
 import { WhyLink } from '../why/WhyLink.tsx';
@@ -29,7 +30,6 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   const texts = useInspectorTexts();
   const messages = useMessages();
   const { stage } = messages;
-  const nameOf = useMemberName();
   const frame = usePublishedFrame((current) => current);
   const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]);
   const direction = (from: number, to: number) => {
@@ -40,14 +40,14 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
         ? texts.link.open
         : texts.link.slow(formatMs(latency));
     const rules = frame.faults.rules.filter((rule) => linksWithRules([[from, to]], [rule]).length > 0);
-    const labels = rules.map((rule) => formatAction(messages, describeMessageFault(rule), nameOf).label[0]);
-    return <Field name={`${nameOf(from)} → ${nameOf(to)}`}>{[state, ...labels].join(' · ')}</Field>;
+    const labels = rules.map((rule) => formatAction(messages, describeMessageFault(rule)).label[0]);
+    return <Field name={`${memberName(from)} → ${memberName(to)}`}>{[state, ...labels].join(' · ')}</Field>;
   };
   const walls = frame.walls.filter((wall) => isWalled({ walls: [wall] }, a, b));
   const flights = frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b);
   return (
     <InspectorView
-      title={stage.linkMenu(nameOf(a), nameOf(b))}
+      title={stage.linkMenu(memberName(a), memberName(b))}
       folds={[{ id: 'messages', title: texts.overview.messages, content: <FlightList flights={flights} /> }]}
     >
       <Fields>
@@ -67,7 +67,6 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
 export function WallView({ wall: id }: { readonly wall: number }) {
   const texts = useInspectorTexts().wall;
   const { stage } = useMessages();
-  const nameOf = useMemberName();
   const frame = usePublishedFrame((current) => current);
   const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
@@ -82,7 +81,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
           <p key={island.label}>
             {stage.island(
               island.label,
-              island.members.map(nameOf).join(', '),
+              island.members.map(memberName).join(', '),
               island.reached,
               island.needed,
               islandAbility(frame, island),
@@ -97,7 +96,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
             .filter(([a, b]) => a < b)
             .map(([a, b]) => (
               <InspectLink key={`${a}-${b}`} item={{ type: 'link', a, b }}>
-                {nameOf(a)}–{nameOf(b)}
+                {memberName(a)}–{memberName(b)}
               </InspectLink>
             ))}
         </div>
@@ -110,7 +109,6 @@ export function WallView({ wall: id }: { readonly wall: number }) {
 function Causes({ question, faults }: { readonly question: string; readonly faults: readonly LinkFault[] }) {
   const messages = useMessages();
   const texts = useInspectorTexts().event;
-  const nameOf = useMemberName();
   const follow = useFollowCause();
   if (faults.length === 0) return undefined;
   return (
@@ -121,8 +119,7 @@ function Causes({ question, faults }: { readonly question: string; readonly faul
           return (
             <li key={ref.id}>
               <LinkButton onClick={() => follow({ type: 'event', ref }, ref.at)}>
-                <Code>{formatClock(ref.at)}</Code> {texts.kinds.action} ·{' '}
-                {described && formatAction(messages, described, nameOf).pending}
+                <Code>{formatClock(ref.at)}</Code> {texts.kinds.action} · {described && formatAction(messages, described).pending}
               </LinkButton>
             </li>
           );

@@ -1,7 +1,7 @@
 /** Renders a field's value by its type. Members, entries, requests and revisions are links. */
 
 import type { ReactNode } from 'react';
-import { deepEqual, unreachable } from '../../../../../base/index.ts';
+import { deepEqual, memberName, unreachable } from '../../../../../base/index.ts';
 import { entryText, type FieldValue, type LogPosition } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
@@ -11,7 +11,7 @@ import { describeEntry } from '../../../log/LogCell.tsx';
 import { EntryChip } from './EntryChip.tsx';
 import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
 import { RevisionLink } from './RevisionLink.tsx';
-import { formatMs, useInspectorTexts, useMemberName } from './useInspectorTexts.ts';
+import { formatMs, useInspectorTexts } from './useInspectorTexts.ts';
 import styles from './Value.module.css';
 
 export function Value({ value }: { readonly value: FieldValue }): ReactNode {
@@ -119,8 +119,7 @@ function EntryCell({ term, index }: LogPosition) {
 }
 
 export function MemberLink({ member }: { readonly member: number }) {
-  const nameOf = useMemberName();
-  return <InspectLink item={{ type: 'member', member }}>{nameOf(member)}</InspectLink>;
+  return <InspectLink item={{ type: 'member', member }}>{memberName(member)}</InspectLink>;
 }
 
 function EntryLink({

@@ -1,15 +1,15 @@
 /** The time that a request has spent in each phase, under the names of the row of phases. */
+import { memberName } from '../../../../../base/index.ts';
 import type { PhaseTimes, RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { Table } from '../parts/parts.tsx';
-import { useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from './Request.module.css';
 import { DurationCell } from './Steps.tsx';
 
 export function PhaseTable({ times, state }: { readonly times: PhaseTimes; readonly state: RequestReport['state'] }) {
   const { phases: row, requestInspector } = useMessages();
   const texts = requestInspector.request;
-  const ends = texts.phaseEnds(useMemberName()(times.member));
+  const ends = texts.phaseEnds(memberName(times.member));
   const current = times.phases.findLast(({ duration }) => duration !== undefined)?.phase;
   const { failed, abandoned } = row.marks;
   const marks = { ok: '', streaming: '', waiting: texts.incomplete, error: failed, timeout: abandoned, canceled: abandoned };

@@ -1,8 +1,7 @@
 /** A request's time as a bar and a table of the same numbered parts. Each row links to the event that ended its part. */
-import { shallow } from 'zustand/vanilla/shallow';
+import { memberName } from '../../../../../base/index.ts';
 import type { RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { useFrame } from '../../../../core/hooks.ts';
 import { LinkButton, Note, Table } from '../parts/parts.tsx';
 import { useFollowCause } from '../parts/useFollowCause.ts';
 import styles from './Request.module.css';
@@ -16,11 +15,10 @@ export function DurationCell({ duration }: { readonly duration: number | undefin
 
 export function Steps({ report }: { readonly report: RequestReport }) {
   const messages = useMessages().requestInspector.request;
-  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const follow = useFollowCause();
   const { total, attempts } = report;
   const parts = report.parts.map((part, at) => ({ ...part, number: at + 1 }));
-  const name = (member: number) => (member === 0 ? messages.client : (names[member - 1] ?? ''));
+  const name = (member: number) => (member === 0 ? messages.client : memberName(member));
   const acknowledged = parts.find(({ kind }) => kind === 'acknowledge');
   return (
     <>
