@@ -53,7 +53,7 @@ function formatDuration({ headline }: Messages, activity: ClusterActivity | unde
   return activity?.type === 'result' && activity.duration !== undefined && headline.took(activity.duration);
 }
 
-function formatReason(messages: Messages, why: Rationale, isSimple: boolean): string {
+export function formatReason(messages: Messages, why: Rationale, isSimple = false): string {
   if (why.type === 'condition') return formatActivity(messages, why.condition, { isSimple });
   if (why.type === 'network')
     return join(

@@ -1,6 +1,7 @@
 /** Chooses the operation whose phases are shown: an election that can succeed, or else the request that the headline speaks of. */
-import { canBeElected, firstTimer, isActive, leaderWithQuorum, modelOf, reachesQuorum } from './availability/index.ts';
+import { canBeElected, isActive, modelOf, reachesQuorum } from './availability/index.ts';
 import { type Explanation, explain } from './explainHeadline.ts';
+import { firstTimer, leaderWithQuorum } from './facts/leader.ts';
 import { memoize } from './frame/discreteState.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { type ElectionOperation, type RequestOperation, requestOperationOf } from './frame/operations.ts';

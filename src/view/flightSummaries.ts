@@ -45,12 +45,10 @@ const TOPICS: Readonly<Record<FlightKind, FlightTopic>> = {
 };
 const KINDS = Object.keys(TOPICS);
 
-const SUBJECTS: Readonly<Partial<Record<QuorumStatusData['type'], FlightTopic>>> = {
-  votes: 'election',
-  splitVote: 'election',
-  transfer: 'election',
-  read: 'read',
-};
+function subjectOf(status: QuorumStatusData): FlightTopic | undefined {
+  if (status.type === 'request') return status.state.type === 'readIndex' ? 'read' : undefined;
+  return ['votes', 'splitVote', 'transfer'].includes(status.type) ? 'election' : undefined;
+}
 
 export function topicOf({ kind, carriesRead, isRedundant }: Flight): FlightTopic {
   if (isRedundant) return 'idle';
@@ -60,7 +58,7 @@ export function topicOf({ kind, carriesRead, isRedundant }: Flight): FlightTopic
 /** First the messages about what the cluster is waiting for, and last idle heartbeats. */
 export function summarizeFlights(frame: Frame, flights: readonly Flight[]): readonly FlightSummary[] {
   const topics = new Set(flights.map(topicOf).filter((topic) => topic !== 'idle'));
-  const subject = topics.size > 1 ? SUBJECTS[quorumStatusOf(frame).type] : undefined;
+  const subject = topics.size > 1 ? subjectOf(quorumStatusOf(frame)) : undefined;
   const tier = (flight: Flight) => (topicOf(flight) === subject ? 0 : topicOf(flight) === 'idle' ? 2 : 1);
   return flights
     .toSorted((a, b) => tier(a) - tier(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))

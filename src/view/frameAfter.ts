@@ -7,13 +7,13 @@ import { type Action, chosenTimeoutTicks, type Fault, hasLink, isFault, isStart,
 import { modelAfter, modelOf } from './availability/model.ts';
 import { withChanges } from './changes/changeList.ts';
 import { compareCluster } from './changes/clusterChanges.ts';
+import { islandsOf } from './facts/islands.ts';
 import { loseForwarded } from './fold/callPhases.ts';
 import { linkKey, type MemberConditions } from './fold/faults/conditions.ts';
 import { describeFault, foldFault } from './fold/faults/table.ts';
 import { stoppedState } from './fold/members.ts';
 import { createFold } from './fold/state.ts';
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
-import { islandsOf } from './frame/islands.ts';
 import { clockRateOf } from './frame/machineSelectors.ts';
 import { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 

@@ -1,13 +1,13 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks, deepEqual, firstWhere } from '../base/index.ts';
 import { settleChanges } from './changes/foldChanges.ts';
+import { islandsOf } from './facts/islands.ts';
 import { countedConfig, frameOfFold, memberFrame } from './fold/frameOfFold.ts';
 import { recordedRow, recordedTime } from './fold/rowStore.ts';
 import { cloneFold, createFold, type Fold, textsOf } from './fold/state.ts';
 import type { Recording } from './fold/traceRecording.ts';
 import { foldRow, isDue, settleFold } from './foldTrace.ts';
 import type { ConfigFrame, Frame, Island } from './frame/frame.ts';
-import { islandsOf } from './frame/islands.ts';
 import { quorumOf } from './frame/quorum.ts';
 import { CLUSTER, tablesAt } from './frame/tablesAt.ts';
 

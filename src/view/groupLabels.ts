@@ -1,6 +1,5 @@
 /** The data of the labels on a partition's groups. */
 import {
-  activeLeaders,
   canAnyCommit,
   canServe,
   claimCommit,
@@ -11,6 +10,7 @@ import {
   reachesQuorum,
   type WithClaims,
 } from './availability/index.ts';
+import { activeLeaders } from './facts/leader.ts';
 import type { Frame, Island, MemberFrame } from './frame/frame.ts';
 
 /**

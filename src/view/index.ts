@@ -53,6 +53,21 @@ export { type ChangeRow, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
+export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './facts/electionObstacle.ts';
+export { committedTerm, fateAt, fateOf } from './facts/fate.ts';
+export {
+  activeLeaders,
+  expiringTimers,
+  firstTimer,
+  highestTermLeader,
+  latestLeaderWithQuorum,
+  leadersAmong,
+  leaderWithQuorum,
+} from './facts/leader.ts';
+export { type Obstacle, type UnreachableVoters, unreachableVoters } from './facts/memberObstacle.ts';
+export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './facts/requestState.ts';
+export { type MemberShortage, memberShortageOf, voterShortageOf } from './facts/shortage.ts';
+export { voteTallyOf } from './facts/tallies.ts';
 export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries.ts';
 export { cutsOn } from './fold/faults/links.ts';
 export { repairOf } from './fold/faults/messages.ts';
@@ -73,6 +88,7 @@ export { formatCallFrame } from './formatCall.ts';
 export { alarmAt, nextSpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase, RequestState } from './frame/callPhase.ts';
 export type { Change, VoterShortage } from './frame/changeTypes.ts';
+export { initialConfig } from './frame/configFrame.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
@@ -94,7 +110,7 @@ export {
 export { contenderOf } from './frame/lockContenders.ts';
 export type { LockDeparture, LockOwner, LockStatus } from './frame/lockTypes.ts';
 export type { EntryKind, EntryText } from './frame/logTypes.ts';
-export { highestTerm, highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
+export { highestTerm, logEnd, logTerm } from './frame/lookup.ts';
 export { clockRateOf, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
   freeSlot,
@@ -112,7 +128,7 @@ export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
 export type { NetworkEffect } from './frame/networkTypes.ts';
-export { initialConfig } from './frame/quorum.ts';
+export { hasQuorum, type QuorumTally, type VoterCount } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
@@ -138,7 +154,7 @@ export {
   startUpEnd,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
-export type { EntryTally, MajorityCounts, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
+export type { EntryTally, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
 export { type PhaseTimes, phaseTimesOf } from './phases/phaseTimes.ts';
 export { explainVisit, type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {
@@ -164,14 +180,12 @@ export * from './runSummary.ts';
 export { catchUp } from './selectors/catchUp.ts';
 export { betterEndpoint, type RequestRequirement, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
 export { type DiscardedEntries, discardedEntries } from './selectors/discardedEntries.ts';
-export { committedTerm, finalFateOf } from './selectors/entryFate.ts';
 export { internalRuns } from './selectors/internalRuns.ts';
 export { type LeaseCountdown, leaseCountdownsOf } from './selectors/leaseCountdowns.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
 export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
 export { lostWriteOf } from './selectors/lostWrite.ts';
 export { type MiniCell, type MiniLogData, miniLogOf } from './selectors/miniLog.ts';
-export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export { statedNetworkOf } from './selectors/statedNetwork.ts';
 export { memberRevision, type StoreLag, storeLagOf } from './selectors/storeLag.ts';
 export { mainVoteRejection, toVoteRejection } from './selectors/voteRejections.ts';
@@ -206,6 +220,6 @@ export type { WhySource } from './why/clusterState.ts';
 export type { BallotRow, EventRow, Evidence, ReplicaRow } from './why/evidence.ts';
 export { clusterQuestions, headlineQuestion } from './why/headlineQuestion.ts';
 export { clusterOptionEffects } from './why/optionEffects.ts';
-export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason, SummaryReason } from './why/reasons.ts';
+export type { EventReason, Reason, ReasonOf, StateReason, SummaryReason } from './why/reasons.ts';
 export type { OptionEffect, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
 export { type FoldedHistory, whySourceOf } from './whySource.ts';

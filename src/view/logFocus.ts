@@ -2,15 +2,16 @@
 
 import { namedIndexes } from './explain/namedIndexes.ts';
 import { explain } from './explainHeadline.ts';
+import { committedTerm } from './facts/fate.ts';
+import { highestTermLeader } from './facts/leader.ts';
 import { memoize } from './frame/discreteState.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import type { EntryKind, EntryText } from './frame/logTypes.ts';
-import { highestTermLeader, logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
+import { logEnd, logTerm, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
 import { textsOn } from './frame/tablesAt.ts';
 import type { IndexRange } from './rules/decision.ts';
-import { committedTerm } from './selectors/entryFate.ts';
 import { isPublication } from './selectors/internalRuns.ts';
 import { fillAt, type LogCell, lockEntryOf, logWindow, newestIndex } from './selectors/logGrid.ts';
 

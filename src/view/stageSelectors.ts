@@ -3,16 +3,17 @@
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
 import { appliedValue } from './data/appliedStore.ts';
+import { fateOn } from './facts/fate.ts';
+import { highestTermLeader } from './facts/leader.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from './frame/frame.ts';
-import { highestTermLeader, logEnd, logTerm } from './frame/lookup.ts';
+import { logEnd, logTerm } from './frame/lookup.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { textsOn } from './frame/tablesAt.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
-import { isDoomedOn } from './selectors/entryFate.ts';
 import { leaderMarkOf } from './selectors/logGrid.ts';
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
@@ -167,7 +168,7 @@ export function uncommittedPut(frame: Frame, member: MemberFrame, key: string): 
   const end = logEnd(member.log);
   for (let index = end; index > Math.max(member.commitIndex, member.appliedIndex, end - LOOK_BACK); index--) {
     const text = entryTextOn(textsOn(frame, member), logTerm(member.log, index), index, member.ordinal);
-    if (text?.kind === 'put' && text.key === key && !isDoomedOn(frame, member, index)) return text.value;
+    if (text?.kind === 'put' && text.key === key && fateOn(frame, member, index) !== 'doomed') return text.value;
   }
   return undefined;
 }

@@ -14,7 +14,7 @@ import { controlContextOf } from '../../src/runs/faults/controlContext.ts';
 import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
-import { explainActiveFaults } from '../../src/view/explain/faults.ts';
+import { explainActiveFaults } from '../../src/view/facts/blockingFaults.ts';
 import {
   activeFaultsOf,
   canServe,

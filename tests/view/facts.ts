@@ -86,8 +86,8 @@ const RATIONALE: Checks<Rationale> = {
     (config === undefined || deepEqual([members, learners], [config.voters.length, config.learners.length])),
   faultTolerance: ({ members, needed }, { config }) =>
     config === undefined || config.votersOutgoing.length > 0 || (members === config.voters.length && needed === (members >> 1) + 1),
-  preVote: ({ candidate, granted }, { votesOf }) => granted === votesOf(candidate),
-  votes: ({ candidate, granted }, { votesOf }) => granted === votesOf(candidate),
+  preVote: ({ candidate, have, side }, { votesOf }) => side !== undefined || have === votesOf(candidate),
+  votes: ({ candidate, have, side }, { votesOf }) => side !== undefined || have === votesOf(candidate),
   clockRate: ({ member, isFast }, { machineOf }) => isFast === machineOf(member).clock.rate > 1,
   lags: ({ leader, last }, { has }) => has(leader, (raft) => raftLastIndex(raft) === last),
   snapshot: ({ leader, compacted }, { has }) => has(leader, (raft) => raftFirstIndex(raft) === compacted + 1),
@@ -95,22 +95,24 @@ const RATIONALE: Checks<Rationale> = {
 
 const QUORUM_STATUS: Checks<QuorumStatusData> = {
   idle: ({ leader, term, index }, { leads, has }) => leads(leader, term) && has(leader, ({ log }) => log.committed >= index),
-  commit: ({ leader, term, entry, voters }, { leads, has, slotOf }) =>
+  commit: ({ leader, term, entry, voterLists }, { leads, has, slotOf }) =>
     leads(leader, term) &&
     has(leader, (raft) => raftTermAt(raft, entry.index) === entry.term && raft.log.committed < entry.index) &&
-    voters.every(
-      ({ name, state }) =>
-        state !== 'counted' ||
-        has(leader, ({ tracker }) =>
-          tracker.progress.some(({ id, matchIndex }) => id === slotOf(name)?.id && matchIndex >= entry.index),
-        ),
-    ),
+    voterLists
+      .flat()
+      .every(
+        ({ name, state }) =>
+          state !== 'counted' ||
+          has(leader, ({ tracker }) =>
+            tracker.progress.some(({ id, matchIndex }) => id === slotOf(name)?.id && matchIndex >= entry.index),
+          ),
+      ),
   commitPropagation: ({ leader, term, entry, voters }, { leads, has, appliedIndexOf }) =>
     leads(leader, term) &&
     has(leader, ({ log }) => log.committed >= entry.index) &&
     voters.every(({ name, state }) => state !== 'applied' || appliedIndexOf(name) >= entry.index),
-  votes: ({ candidate, term, isPreVote, have, joint }, { campaigns, votesOf }) =>
-    (isPreVote || campaigns(candidate, term)) && (joint.length > 0 || have === votesOf(candidate)),
+  votes: ({ candidate, term, isPreVote, tally }, { campaigns, votesOf }) =>
+    (isPreVote || campaigns(candidate, term)) && tally.members.length === votesOf(candidate),
   splitVote: ({ tally: { term }, voters }, { has, slotOf }) =>
     voters.every(
       ({ name, state, vote }) => state !== 'other' || has(name, (raft) => raft.term > term || raft.vote === slotOf(vote)?.id),

@@ -66,7 +66,9 @@ test.each([
   expect(page()).toContain(english);
   expect(page(zh)).toContain(chinese);
   expect(why({ type: 'role', member: 1 })).toMatch(/to n[12] was lost/);
-  expect(quorumStatusOf(frame())).toMatchObject(state ? { completes: 'no', voters: [{}, { state }, {}] } : { type: 'noQuorum' });
+  expect(quorumStatusOf(frame())).toMatchObject(
+    state ? { completes: 'no', voterLists: [[{}, { state }, {}]] } : { type: 'noQuorum' },
+  );
   play(1, timeout(1));
   expect(page()).not.toContain('was lost');
 });

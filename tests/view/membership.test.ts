@@ -41,11 +41,15 @@ it('counts only voters: a learner that has the entry does not count', () => {
     { config: config([1, 2, 3], { learners: [4] }), quorum: 2, islands: [islandOf('A', [1, 2, 3, 4], 3, 1)] },
   );
   const fact = quorumStatusOf(frame);
-  expect(fact).toMatchObject({ type: 'commit', needed: 2, have: 1, learners: [{ member: 4, state: 'counted' }], joint: [] });
+  expect(fact).toMatchObject({
+    type: 'commit',
+    tally: { counts: [{ needed: 2, have: 1 }] },
+    learners: [{ member: 4, state: 'counted' }],
+  });
   // The learner's failure is irrelevant; one of the three voters may fail.
   const idle = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
   expect(quorumStatusOf(idle)).toMatchObject({ type: 'idle', members: 3, learners: 1, upToDate: 3, tolerated: 1 });
-  expect(fact.type === 'commit' && fact.voters.map((voter) => voter.member)).toEqual([1, 2, 3]);
+  expect(fact.type === 'commit' && fact.voterLists.flat().map((voter) => voter.member)).toEqual([1, 2, 3]);
 });
 
 it('checks both halves of a joint configuration, and names the one that lacks more', () => {
@@ -63,11 +67,13 @@ it('checks both halves of a joint configuration, and names the one that lacks mo
   const fact = quorumStatusOf(frame);
   expect(fact).toMatchObject({
     type: 'commit',
-    have: 1,
-    joint: [
-      { side: 'old', needed: 2, have: 2 },
-      { side: 'new', needed: 2, have: 1 },
-    ],
+    tally: {
+      limiting: { side: 'new' },
+      counts: [
+        { side: 'old', needed: 2, have: 2 },
+        { side: 'new', needed: 2, have: 1 },
+      ],
+    },
   });
   const quiet = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
   expect(quorumStatusOf(quiet)).toMatchObject({ type: 'joint' });

@@ -57,9 +57,14 @@ describe('the next commit', () => {
       { flights: [flight('ack', 2, 1, 4, 900), flight('ack', 4, 1, 4, 700)] },
     );
     const fact = quorumStatusOf(frame);
-    expect(fact).toMatchObject({ type: 'commit', needed: 3, have: 2, faults: [], entry: { index: 4, term: 2 } });
+    expect(fact).toMatchObject({
+      type: 'commit',
+      tally: { limiting: { needed: 3, have: 2 } },
+      obstacle: undefined,
+      entry: { index: 4, term: 2 },
+    });
     if (fact.type !== 'commit') throw new Error('unreachable');
-    expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
+    expect(fact.voterLists.flat().map((voter) => `${voter.name} ${voter.state}`)).toEqual([
       'n1 ownDisk',
       'n5 counted',
       'n4 ackNext',
@@ -81,8 +86,8 @@ describe('the next commit', () => {
     );
     const fact = quorumStatusOf(frame);
     if (fact.type !== 'commit') throw new Error(`a commit is needed, not ${fact.type}`);
-    expect(fact.have).toBe(0);
-    expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
+    expect(fact.tally.limiting.have).toBe(0);
+    expect(fact.voterLists.flat().map((voter) => `${voter.name} ${voter.state}`)).toEqual([
       'n3 ackLost',
       'n1 inMemory',
       'n2 appendSent',
@@ -94,7 +99,12 @@ describe('the next commit', () => {
   it('is the first entry of the own term: older ones go with it (Raft §5.4.2)', () => {
     const old = '1 1 1 1 2';
     const frame = frameOf([leaderOf(3, old, 2, [4, 4]), memberOf(2, '1 1 1 1', 2), memberOf(3, '1 1 1 1', 2)]);
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'commit', entry: { index: 5, term: 2 }, olderEntries: 2, have: 1 });
+    expect(quorumStatusOf(frame)).toMatchObject({
+      type: 'commit',
+      entry: { index: 5, term: 2 },
+      olderEntries: 2,
+      tally: { members: [1] },
+    });
   });
 });
 
@@ -111,15 +121,15 @@ describe('votes', () => {
     const frame = frameOf(split({}), { flights: [flight('voteGranted', 3, 2, 0, 800), flight('vote', 2, 5, 0, 900)] });
     const fact = quorumStatusOf(frame);
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
-    expect([fact.candidate, fact.term, fact.isPreVote, fact.have, fact.needed, fact.completes !== 'no']).toEqual([
-      'n2',
-      2,
-      false,
-      1,
-      3,
-      true,
-    ]);
-    expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
+    expect([
+      fact.candidate,
+      fact.term,
+      fact.isPreVote,
+      fact.tally.limiting.have,
+      fact.tally.limiting.needed,
+      fact.completes !== 'no',
+    ]).toEqual(['n2', 2, false, 1, 3, true]);
+    expect(fact.voterLists.flat().map((voter) => `${voter.name} ${voter.state}`)).toEqual([
       'n2 itself',
       'n3 grantSent',
       'n5 asked',
@@ -134,7 +144,7 @@ describe('votes', () => {
     );
     const fact = quorumStatusOf(frameOf(members));
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
-    expect([fact.have, ...fact.voters.map((voter) => `${voter.name} ${voter.state}`)]).toEqual([
+    expect([fact.tally.limiting.have, ...fact.voterLists.flat().map((voter) => `${voter.name} ${voter.state}`)]).toEqual([
       0,
       'n2 writing',
       'n3 writing',
@@ -164,13 +174,12 @@ describe('votes', () => {
 
   it('without a quorum beside the candidate decide nothing', () => {
     const members = split({}).map((member) => (member.ordinal > 3 ? { ...member, health: 'stopped' as const } : member));
-    const frame = frameOf(members, { islands: [islandOf('A', [2, 3], 5, 0)], calls: [call(2)] });
+    const frame = frameOf(members, { islands: [islandOf('A', [2, 3], 5, 0)], calls: [call(2, { phase: { type: 'leader' } })] });
     expect(quorumStatusOf(frame)).toMatchObject({
       type: 'noQuorum',
       obstacle: { type: 'tooFew', have: 2, needed: 3, cause: 'processes' },
       remedies: [{ starts: [{ members: ['n1', 'n4', 'n5'], count: 1, verb: 'start' }], faults: [] }],
-      call: { key: 'color' },
-      endpoint: 'n2',
+      request: { call: { key: 'color' }, member: 'n2' },
     });
   });
 });
@@ -218,8 +227,8 @@ describe('otherwise', () => {
       calls: [call(1, { phase: { type: 'leader' } })],
     });
     expect(quorumStatusOf(frame)).toMatchObject({
-      type: 'stuck',
-      fails: true,
+      type: 'request',
+      isStuck: true,
       diagnosis: {
         member: 'n1',
         request: { type: 'noLeader' },
@@ -237,7 +246,7 @@ describe('otherwise', () => {
     // A built frame has its election at the instant of the command, which the election would outrank.
     const reasonOfCall = (frame: Parameters<typeof explain>[0]) =>
       explain({ ...frame, changeList: withChangeList(frame).changeList.filter(({ type }) => type === 'action') }).why;
-    expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', diagnosis: { request: { type: 'committed', index: 2 } } });
+    expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'request', diagnosis: { request: { type: 'committed', index: 2 } } });
     expect(reasonOfCall(cutOff(1))).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: true });
     expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'idle' });
     expect(reasonOfCall(cutOff(2))).toMatchObject({ type: 'onMajority', endpoint: 'n1', cannotHearLeader: false });
@@ -247,26 +256,22 @@ describe('otherwise', () => {
     const staleWrite = call(1, { index: 2, term: 1 });
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(replaced, { calls: [staleWrite] }))).toMatchObject({
-      type: 'overwritten',
+      type: 'request',
+      isLost: true,
       state: { type: 'lost', index: 2, term: 1 },
     });
     const conflicting = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(conflicting, { calls: [staleWrite] }))).toMatchObject({ type: 'logConflict', index: 2 });
   });
 
-  it('a read asks, has its leader confirmed, and is answered; lost messages do none of it', () => {
+  it('a read waits for its leader to be confirmed', () => {
     const members = [leaderOf(3, '1', 1, [1, 1]), memberOf(2, '1', 1), memberOf(3, '1', 1)];
     const calls = [call(2, { kind: 'get', phase: { type: 'readIndex' } })];
-    const statusWith = (flights: readonly Flight[]) => quorumStatusOf(frameOf(members, { calls, flights }));
-    const readIndexRequest = flight('readIndex', 2, 1, 0, 900);
-    expect(statusWith([readIndexRequest])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });
-    expect(statusWith([flight('heartbeat', 1, 3, 0, 900, { carriesRead: true })])).toMatchObject({
-      type: 'read',
-      phase: 'confirms',
+    expect(quorumStatusOf(frameOf(members, { calls }))).toMatchObject({
+      type: 'request',
+      state: { type: 'readIndex', leader: 'n1', member: 'n2' },
+      diagnosis: undefined,
     });
-    expect(statusWith([flight('readIndexAnswer', 1, 2, 0, 900)])).toMatchObject({ type: 'read', phase: 'answers' });
-    expect(statusWith([{ ...readIndexRequest, lostAt: 500 }])).toMatchObject({ type: 'idle' });
-    expect(statusWith([])).toMatchObject({ type: 'idle' });
   });
 
   it('the first timer decides when there is no leader', () => {
@@ -275,12 +280,12 @@ describe('otherwise', () => {
       memberOf(2, '1', 1, { timerAt: 700 }),
       memberOf(3, '1', 1, { timerAt: 800 }),
     ]);
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'noLeader', first: 'n2' });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'condition', why: { type: 'firstTimer', member: 'n2' } });
   });
 
   it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', checkQuorum: true });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'condition', why: { type: 'hearsNoQuorum', leader: 'n1', isHeard: true } });
   });
 
   it('a lagging member catches up, then all learn of the commit, then the cluster is idle', () => {

@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { createInlineRun, MILLISECOND, SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
-import { answerWhy, clusterQuestions, explain, finalFateOf, headlineQuestion } from '../../src/view/index.ts';
+import { answerWhy, clusterQuestions, explain, fateOf, headlineQuestion } from '../../src/view/index.ts';
 import { observe } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -52,6 +52,6 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
 it('calls no entry lost while a switch may still commit it', async () => {
   const { scenario, journal, end } = (await loadLabRun('obey-old-leader')).run;
   const { frame } = observe(createInlineRun(scenario, { journal }))(end);
-  expect(finalFateOf({ ...frame, unsafe: [] }, 1, 99)).toBe('lost');
-  expect(finalFateOf(frame, 1, 99)).toBeUndefined();
+  expect(fateOf({ ...frame, unsafe: [] }, { term: 1, index: 99 })).toBe('doomed');
+  expect(fateOf(frame, { term: 1, index: 99 })).toBe('open');
 });

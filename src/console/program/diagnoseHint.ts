@@ -4,11 +4,12 @@ import {
   type CallFrame,
   diagnoseRequest,
   type Frame,
+  fateOf,
+  highestTermLeader,
   isPresent,
   type MemberFrame,
   nextSpaceRecoveryStep,
   resultOf,
-  settledFateOf,
   unreachableVoters,
   writeOutcomeOf,
 } from '../../view/index.ts';
@@ -53,7 +54,7 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       return { ...hint, ...failure('range', undefined) };
     case 'refused': {
       const size = call === undefined ? 0 : call.key.length + call.value.length;
-      const recoveryStep = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, size) : undefined;
+      const recoveryStep = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, highestTermLeader(frame), size) : undefined;
       return {
         ...hint,
         ...failure(call?.kind === 'get' ? 'range' : 'put', call),
@@ -138,8 +139,7 @@ export function isUnknownOutcomeHint(hint: Hint): hint is UnknownOutcomeHint {
 export function settledIndexOf(frame: Frame, { open }: UnknownOutcomeHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
   if (entry === undefined) return undefined;
-  const end = settledFateOf(frame, entry);
-  return end === 'committed' ? entry.index : end === 'lost' ? 0 : undefined;
+  return { committed: entry.index, doomed: 0, open: undefined }[fateOf(frame, entry)];
 }
 
 export function withSettledIndex(hint: UnknownOutcomeHint, settledIndex: number | undefined): Hint {

@@ -48,7 +48,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'firstTimer':
       return `A follower that gets no heartbeat starts an election. ${reason.member} times out first.`;
     case 'preVote':
-      return `${reason.candidate} ${term('asks for pre-votes', 'asks who would vote for it')}: it needs ${reason.needed} to start term ${reason.term}, and has ${reason.granted}.`;
+      return `${reason.candidate} ${term('asks for pre-votes', 'asks who would vote for it')}: it needs ${reason.needed} to start term ${reason.term}, and has ${reason.have}.`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -246,12 +246,12 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
     : `${quorum}: it is lost if ${list(reason.critical, 'or')} fails.`;
 }
 
-function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
-  const has = ['is saving its own', 'has its own'][granted] ?? `has ${granted}`;
+function votes({ candidate, needed, have, side, votesInFlight, unaware }: Reason<'votes'>): string {
+  const has = (side === undefined && ['is saving its own', 'has its own'][have]) || `has ${have}`;
   const senders = votesInFlight.map((name) => `${name}’s`);
   const inFlight = votesInFlight.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
   const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
-  return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
+  return `${candidate} needs ${plural(needed, 'vote')}${side ? ` of the ${side} members` : ''} and ${has}${inFlight}.${behind}`;
 }
 
 function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: ChooseWords): string {
@@ -273,9 +273,9 @@ export function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVo
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>, term: ChooseWords): string {
+function acks({ leader, have, needed }: Reason<'counting' | 'firstEntry'>, term: ChooseWords): string {
   const total = plural(needed, term('ack', 'confirmation'));
-  return `${leader} needs ${total} and has ${counted}.`;
+  return `${leader} needs ${total} and has ${have}.`;
 }
 
 export function seconds(time: number): string {

@@ -107,31 +107,6 @@ export const quorum = {
   splitVoteWhy: (tally: Parameters<typeof splitVotes>[0]) => `A member votes once per term. ${splitVotes(tally)}`,
   votedFor: { itself: 'own vote', other: (name: string) => `for ${name}`, none: 'no vote', ...OFFLINE },
 
-  noLeader: 'No leader',
-  /** A leader still exists but has no quorum. */
-  staleLeader: (leader: string) => `Leader ${leader} has no quorum`,
-  timesOutFirst: (name: string) => `${name} times out first.`,
-  noLeaderWhy: 'Timeouts are normally randomized, so that one member usually starts its election before the others.',
-
-  hearsNoQuorumBold: 'Too few responses reach it.',
-  hearsNoQuorumWhy: 'Its followers still get heartbeats, so they start no election.',
-  stepsDown: 'It steps down after an election timeout without a quorum (CheckQuorum).',
-  staysLeader: 'CheckQuorum is off, so it does not step down by itself.',
-
-  fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
-  fsyncBold: {
-    noQuorum: 'Too few voters are left for a quorum.',
-    slow: 'A quorum has to wait for a slow fsync.',
-    election: 'The followers will elect a new leader.',
-    noHeartbeats: 'The followers get no heartbeats.',
-    tolerated: 'The others still form a quorum.',
-  },
-  fsyncWhy: {
-    noQuorum: 'A member acknowledges an entry or grants a vote only once that is on its disk.',
-    election: 'etcd writes to disk in the loop that also sends heartbeats, so none go out meanwhile.',
-    tolerated: 'etcd sends no Raft messages until its write is on disk, so a blocked member does not count.',
-  },
-
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
   noElection: 'No leader can be elected',
@@ -157,7 +132,6 @@ export const quorum = {
 
   stuck: (call: string) => `${call} is waiting`,
   stuckBold: (name: string) => `${name} cannot commit it.`,
-  stuckRead: (name: string) => `${name} cannot respond.`,
 
   lost: (call: string) => `${call} is lost`,
 
@@ -204,17 +178,6 @@ export const quorum = {
     members === 1 ? `${leader} is a quorum by itself.` : 'The rest would still form a quorum.',
   /** `critical` lists the members without which there is no quorum. */
   noFaultToleranceWhy: (critical: readonly string[]) => `The quorum is lost if ${list(critical, 'or')} fails.`,
-
-  splitBrain: 'Two clusters',
-  splitBrainBold: 'The old cluster still has a leader.',
-  splitBrainWhy: 'Each cluster counts its quorum among its own voters.',
-  breach: 'Safety is lost',
-  breachBold: 'A commit is no longer final.',
-  breachWhy: 'Raft prevents this state, and has no way to repair it.',
-
-  starting: 'The cluster is starting',
-  startingBold: 'The members are booting.',
-  startingWhy: 'Each reads its log from disk and starts as a follower.',
 
   otherRequest: 'A request',
 };

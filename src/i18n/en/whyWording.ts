@@ -1,5 +1,5 @@
 /** The types of the explanations' sentence tables, and the English phrases that they share. */
-import type { ActionDescription, QuorumCount, Reason, ReasonOf, Remedy, RuleUse } from '../../view/index.ts';
+import type { ActionDescription, QuorumTally, Reason, ReasonOf, Remedy, RuleUse } from '../../view/index.ts';
 import { list, plural } from './lists.ts';
 
 export interface Wording {
@@ -25,14 +25,13 @@ export function names(members: readonly number[], { name }: Wording): string {
 }
 
 /** "a quorum is 3 of 5" */
-export function quorum({ needed, voters, outgoing }: QuorumCount): string {
-  return outgoing === undefined
-    ? `a quorum is ${needed} of ${voters}`
-    : `a joint quorum is ${outgoing.needed} of the ${outgoing.voters} old voters and ${needed} of the ${voters} new ones`;
+export function quorum({ counts }: QuorumTally): string {
+  const [first, second] = counts.map(({ needed, voters, side }) => `${needed} of ${side ? 'the ' : ''}${voters}`);
+  return second === undefined ? `a quorum is ${first}` : `a joint quorum is ${first} old voters and ${second} new ones`;
 }
 
 /** "2 votes (n1 and n3)" or "no votes" */
-export function counted({ members }: QuorumCount, noun: string, wording: Wording): string {
+export function counted({ members }: QuorumTally, noun: string, wording: Wording): string {
   return members.length === 0 ? `no ${noun}s` : `${plural(members.length, noun)} (${names(members, wording)})`;
 }
 

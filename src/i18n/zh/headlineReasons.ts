@@ -45,7 +45,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'firstTimer':
       return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
     case 'preVote':
-      return `${reason.candidate} ${term('发起 PreVote', '先问谁愿意选它')}：有 ${reason.needed} 票才进入任期 ${reason.term}，目前 ${reason.granted} 票。`;
+      return `${reason.candidate} ${term('发起 PreVote', '先问谁愿意选它')}：有 ${reason.needed} 票才进入任期 ${reason.term}，目前 ${reason.have} 票。`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -234,11 +234,11 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
     : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 
-function votes({ candidate, needed, granted, votesInFlight, unaware }: Reason<'votes'>): string {
-  const has = ['自己的一票正在落盘', '目前只有自己的一票'][granted] ?? `目前 ${granted} 票`;
+function votes({ candidate, needed, have, side, votesInFlight, unaware }: Reason<'votes'>): string {
+  const has = (side === undefined && ['自己的一票正在落盘', '目前只有自己的一票'][have]) || `目前有 ${have} 票`;
   const inFlight = votesInFlight.length === 0 ? '' : `，${list(votesInFlight)} 的票还在路上`;
   const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
-  return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
+  return `${candidate} 需要${side ? `${side === 'old' ? '旧' : '新'}配置中的` : ''} ${needed} 票，${has}${inFlight}。${behind}`;
 }
 
 function votesLost({ losses: { candidate, isPreVote, grants, requests } }: Reason<'votesLost'>, term: ChooseWords): string {
@@ -259,8 +259,8 @@ export function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVo
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
-  return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${counted} 个。`;
+function acks({ leader, have, needed }: Reason<'counting' | 'firstEntry'>): string {
+  return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${have} 个。`;
 }
 
 export function seconds(time: number): string {

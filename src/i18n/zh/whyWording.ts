@@ -1,19 +1,18 @@
 /** The Chinese phrases that the explanations' sentence tables share. */
-import type { QuorumCount } from '../../view/index.ts';
+import type { QuorumTally } from '../../view/index.ts';
 import type { Wording } from '../en/whyWording.ts';
 
 export function names(members: readonly number[], { name }: Wording): string {
   return members.map(name).join('、');
 }
 
-export function quorum({ needed, voters, outgoing }: QuorumCount): string {
-  return outgoing === undefined
-    ? `多数派需要 ${voters} 个中的 ${needed} 个`
-    : `联合共识需要旧配置 ${outgoing.voters} 个中的 ${outgoing.needed} 个、新配置 ${voters} 个中的 ${needed} 个`;
+export function quorum({ counts }: QuorumTally): string {
+  const [first, second] = counts.map(({ needed, voters }) => `${voters} 个中的 ${needed} 个`);
+  return second === undefined ? `多数派需要 ${first}` : `联合共识需要旧配置 ${first}、新配置 ${second}`;
 }
 
 /** @param noun includes its measure word */
-export function counted({ members }: QuorumCount, noun: string, wording: Wording): string {
+export function counted({ members }: QuorumTally, noun: string, wording: Wording): string {
   return `${members.length} ${noun}${members.length === 0 ? '' : `（${names(members, wording)}）`}`;
 }
 

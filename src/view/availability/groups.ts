@@ -1,4 +1,5 @@
 /** The groups of members that can affect each other, and whether their configuration may change. */
+
 import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, ConfigFrame, Flight, MemberFrame } from '../frame/frame.ts';

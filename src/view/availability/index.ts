@@ -1,6 +1,5 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
-export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './electionObstacle.ts';
 export { groupOf } from './groups.ts';
 export {
   canAnyCommit,
@@ -27,5 +26,4 @@ export {
   servesImmediately,
   toleranceOf,
 } from './service.ts';
-export { type MemberShortage, memberShortageOf, voterShortageOf } from './shortage.ts';
 export { guarantees, isCommitStuck, lacksOwnEntry } from './switches.ts';

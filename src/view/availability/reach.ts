@@ -2,10 +2,13 @@
  * The model's facts about the present: who takes part, and who reaches whom. They predict nothing, because a link counts as long as
  * it may carry some type of message. Only direct links count, because Raft does not relay messages.
  */
-import { memoize, withHeartbeats } from '../frame/discreteState.ts';
+
+import { memoize } from '../frame/discreteState.ts';
 import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
-import { idleState, type QuorumHalf, quorumHalves } from '../frame/membership.ts';
+import { idleState } from '../frame/membership.ts';
+import { tallyOf, type VoterCount } from '../frame/quorum.ts';
 import { isQuorum } from './groups.ts';
 import { conditionsOf, configOf, isVoterIn } from './members.ts';
 import { carries, isOpen } from './messages.ts';
@@ -37,11 +40,6 @@ export function absentMembers(frame: Frame, absence: Absence): readonly MemberFr
   return frame.members.filter((member) => absenceOf(frame, member) === absence);
 }
 
-/** The leaders that take part, the highest term first. */
-export const activeLeaders = memoize((frame: Frame): readonly MemberFrame[] => {
-  return frame.members.filter((member) => member.role === 'leader' && isActive(frame, member)).sort((a, b) => b.term - a.term);
-});
-
 /** The configuration by which this member counts its quorum. */
 export function ownConfig(frame: Frame, member: MemberFrame): ConfigFrame {
   return configOf(modelOf(frame), member);
@@ -72,34 +70,15 @@ export function getsHeartbeats(frame: Frame, member: MemberFrame, leader: Member
   return hears(frame, member, leader) && carries(modelOf(frame), 'MsgHeartbeat', leader.ordinal, member.ordinal) !== 'no';
 }
 
-/** How many voters of one majority pass a test. `side` is undefined outside joint consensus. */
-export interface VoterCount {
-  readonly have: number;
-  readonly needed: number;
-  readonly voters: number;
-  readonly side: QuorumHalf['side'] | undefined;
-}
-
-/** Counts in the majority that is further from being reached. Raft §6. */
+/** Counts the voters that pass a test, in the majority that is further from being reached. */
 export function countVoters(frame: Frame, config: ConfigFrame, test: (voter: MemberFrame) => boolean): VoterCount {
-  return quorumHalves({ config })
-    .map(({ side, voters, needed }, _, halves) => ({
-      have: frame.members.filter((member) => voters.includes(member.ordinal) && test(member)).length,
-      needed,
-      voters: voters.length + (side === 'old' ? config.unplacedOutgoing : config.unplacedVoters),
-      side: halves.length > 1 ? side : undefined,
-    }))
-    .reduce((limiting, half) => (half.needed - half.have >= limiting.needed - limiting.have ? half : limiting));
+  return tallyOf(config, ordinalsOf(frame.members.filter(test))).limiting;
 }
 
 /** The voters of its own configuration that a member reaches, itself included. */
 export const countReached = memoize((frame: Frame, member: MemberFrame): VoterCount => {
   return countVoters(frame, ownConfig(frame, member), (voter) => reaches(frame, member, voter));
 });
-
-export function votersReached(frame: Frame, member: MemberFrame): number {
-  return countReached(frame, member).have;
-}
 
 export function reachesQuorum(frame: Frame, member: MemberFrame): boolean {
   const { have, needed } = countReached(frame, member);
@@ -128,27 +107,4 @@ export function mayCampaign(frame: Frame, member: MemberFrame): boolean {
 /** Whether its links allow it to lead or be elected. A removed leader continues until the removal is committed. */
 export function canLead(frame: Frame, member: MemberFrame): boolean {
   return (mayCampaign(frame, member) || member.role === 'leader') && isActive(frame, member) && reachesQuorum(frame, member);
-}
-
-/** The leader with the highest term, if it reaches a quorum. */
-export const leaderWithQuorum = memoize((frame: Frame): MemberFrame | undefined => {
-  const [leader] = activeLeaders(frame);
-  return leader !== undefined && reachesQuorum(frame, leader) ? leader : undefined;
-});
-
-export function firstTimer(frame: Frame): MemberFrame | undefined {
-  return expiringTimers(frame)[0];
-}
-
-/** The voters that get no heartbeats, in the order in which their election timers expire. */
-export function expiringTimers(frame: Frame): readonly MemberFrame[] {
-  const leaders = activeLeaders(frame);
-  const hasLeader = (member: MemberFrame) =>
-    leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
-  const expiring = frame.members.filter(
-    (member) => mayCampaign(frame, member) && isActive(frame, member) && member.timerAt > 0 && !hasLeader(member),
-  );
-  // A heartbeat that is still in flight may reset the timer of a follower.
-  if (expiring.some(({ leader }) => leader !== 0)) withHeartbeats(frame);
-  return expiring.sort((a, b) => a.timerAt - b.timerAt);
 }

@@ -5,17 +5,9 @@
 
 import { memberName } from '../../base/index.ts';
 import { hasLink, isFailedStart } from '../../sim/index.ts';
-import {
-  absenceOf,
-  countVoters,
-  hears,
-  isActive,
-  leaderWithQuorum,
-  quorumLossOf,
-  reaches,
-  reachesQuorum,
-  voterShortageOf,
-} from '../availability/index.ts';
+import { absenceOf, countVoters, hears, isActive, quorumLossOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
+import { voterShortageOf } from '../facts/shortage.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';

@@ -1,6 +1,7 @@
 /** Records for the timeline who leads with a quorum, and what keeps each member from taking part, whenever either changes. */
 import { deepEqual } from '../../base/index.ts';
-import { absenceOf, leaderWithQuorum } from '../availability/index.ts';
+import { absenceOf } from '../availability/index.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
 import type { ClusterPeriod, LinkCondition, MemberCondition } from '../frame/clusterPeriod.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutLinksAmong } from '../frame/links.ts';

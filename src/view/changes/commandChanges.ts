@@ -13,6 +13,7 @@ import {
   type Row,
   SECOND,
 } from '../../sim/index.ts';
+import { requestStateOf, writeOutcomeOf } from '../facts/requestState.ts';
 import type { CommandCall, TypedCommand } from '../fold/changeState.ts';
 import type { Fold, FoldContext } from '../fold/state.ts';
 import type { ChangeData } from '../frame/changeTypes.ts';
@@ -20,7 +21,6 @@ import type { CallFrame } from '../frame/frame.ts';
 import { MAX_KEEP_ALIVE_DELAY } from '../frame/keepAlives.ts';
 import { observedElection } from '../frame/lockContenders.ts';
 import { memberRequestOf } from '../frame/memberRequests.ts';
-import { requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import { addChange, type Instant } from './instant.ts';
 
 const FOREVER = Number.POSITIVE_INFINITY;

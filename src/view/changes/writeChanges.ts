@@ -3,6 +3,7 @@
 import { memberName } from '../../base/index.ts';
 import { AppendRow, isWorkloadCall, type Row } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
+import { fateByCommittedLog } from '../facts/fate.ts';
 import type { OpenWrite } from '../fold/changeState.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
 import type { ChangeData, NamedWrite, NamedWrites, WriteEntry } from '../frame/changeTypes.ts';
@@ -11,7 +12,6 @@ import type { CallFrame } from '../frame/frame.ts';
 import { writeLabel } from '../frame/keyChanges.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
 import { addChange, type Instant, isAway } from './instant.ts';
 
 /** Only the write of a command has a label. The entries of the workload and of etcd itself have none. */
@@ -83,13 +83,13 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
   const lost: WriteEntry[] = [];
   for (const open of state.writes.values()) {
     const { outcome, ...entry } = open;
-    const fate = finalFateOf({ committed: fold.committed, unsafe: context.unsafe }, open.term, open.index);
+    const fate = fateByCommittedLog({ committed: fold.committed, unsafe: context.unsafe }, open);
     let change: ChangeData | 'open' | undefined = 'open';
-    if (fate === 'lost') {
+    if (fate === 'doomed') {
       if (!state.hasCopies && !outcome?.isOk) lost.push(entry);
       change = undefined;
     } else if (outcome !== undefined && open.index <= state.applied) {
-      if (fate === undefined || !guarantees({ frame: context }, 'safety')) change = undefined;
+      if (fate === 'open' || !guarantees({ frame: context }, 'safety')) change = undefined;
       else change = outcome.isOk ? replicasOf(instant, open, outcome.at) : { type: 'tookEffect', ...entry };
     }
     if (change !== 'open') state.writes.delete(open.call);

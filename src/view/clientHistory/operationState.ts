@@ -1,8 +1,8 @@
 /** Decides how an operation of the client history ended: what its client saw, and what became of a write. */
 import type { HistoryOperation } from '../../sim/index.ts';
+import { committedTerm } from '../facts/fate.ts';
 import type { Frame } from '../frame/frame.ts';
 import { operationResult } from '../results/index.ts';
-import { committedTerm } from '../selectors/entryFate.ts';
 
 export type OperationState =
   | 'waiting'

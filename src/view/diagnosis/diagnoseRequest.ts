@@ -2,10 +2,10 @@
  * Diagnoses a request without a response: its recorded state, the obstacle in the frame, and the advice that the model confirms.
  */
 import { canServe, memberFaultsOf, modelOf, type RequestKind } from '../availability/index.ts';
+import { obstacleOf } from '../facts/memberObstacle.ts';
+import { requestStateOf } from '../facts/requestState.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { requestStateOf } from '../selectors/requestState.ts';
 import { adviceFor } from './advice.ts';
-import { obstacleOf } from './obstacles.ts';
 import type { Diagnosis } from './types.ts';
 
 interface RequestDetails {

@@ -1,5 +1,4 @@
 /** Public API of the diagnosis of requests. */
 export { servingMember } from './advice.ts';
 export { diagnoseRequest } from './diagnoseRequest.ts';
-export { unreachableVoters } from './obstacles.ts';
 export type * from './types.ts';

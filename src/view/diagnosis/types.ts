@@ -1,7 +1,9 @@
 /**
  * The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name.
  */
-import type { ElectionObstacle, MemberShortage, Remedy, WithClaims } from '../availability/index.ts';
+
+import type { Remedy, WithClaims } from '../availability/index.ts';
+import type { Obstacle } from '../facts/memberObstacle.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 
@@ -19,17 +21,6 @@ export interface Diagnosis extends WithClaims {
   readonly faults: readonly ActionDescription[];
 }
 
-/** A fact that keeps the member from serving requests. */
-export type Obstacle =
-  | { readonly type: 'removed' | 'learner' | 'stopped' | 'paused' }
-  /** It is blocked in fsync, or the leader or the voters that it needs are. */
-  | { readonly type: 'fsync'; readonly blocked: readonly string[] }
-  /** The leader can commit, but no message gets to it (`to`), or only none from it (`from`). */
-  | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
-  /** The whole cluster lacks a leader that reaches a quorum. `isChange`: the request is a membership change. */
-  | { readonly type: 'election'; readonly cause: ElectionObstacle; readonly isChange: boolean }
-  | ({ readonly type: 'quorum' } & MemberShortage);
-
 /** Apply the remedy if there is one, then send the request again: to `retryAt`, or else to the same member. */
 export interface Advice extends WithClaims {
   readonly remedy?: Remedy;
@@ -37,6 +28,3 @@ export interface Advice extends WithClaims {
   /** The first attempt succeeds, because no election has to come first. */
   readonly isAtOnce: boolean;
 }
-
-/** The voters that a member cannot reach, because they are not running or a link is cut. */
-export type UnreachableVoters = Readonly<Record<'stopped' | 'cut', readonly string[]>>;

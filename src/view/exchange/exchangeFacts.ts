@@ -1,8 +1,9 @@
 /** Derives what an exchange says beyond its events: its phases, the counts of its majorities, and the fates of its requests. */
+
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { ConfigFrame } from '../frame/configFrame.ts';
-import { quorumHalves } from '../frame/membership.ts';
 import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
+import { tallyOf, type VoterCount } from '../frame/quorum.ts';
 import { hasPhases, phasesOf } from '../phases/phaseRow.ts';
 import type { SequenceEvent, TimeRange } from '../sequence/events.ts';
 import { findRequest } from '../sequence/findEvents.ts';
@@ -10,12 +11,6 @@ import { deletionOf, type ExchangeSource, type ExchangeTopic, isAboutCall, isCam
 
 export interface ExchangePhase extends TimeRange {
   readonly phase: OperationPhase | 'splitVote';
-}
-
-/** The voters that had acknowledged an entry or granted a vote, and all voters. */
-interface VoterCount {
-  readonly have: number;
-  readonly voters: number;
 }
 
 /** A leader overwrites some members' entries, sends them a snapshot or missing entries, or only makes itself known. */
@@ -105,13 +100,10 @@ function phasesIn(source: ExchangeSource, topic: ExchangeTopic, parts: readonly 
   return [...splitVote.map((part) => ({ ...part, phase: 'splitVote' as const })), ...phases];
 }
 
+/** Undefined during joint consensus, when one count would not show the decision. */
 function countAmong(config: ConfigFrame, members: readonly number[]): VoterCount | undefined {
-  const [half, other] = quorumHalves({ config });
-  if (half === undefined || other !== undefined) return undefined;
-  return {
-    have: half.voters.filter((voter) => members.includes(voter)).length,
-    voters: half.voters.length + config.unplacedVoters,
-  };
+  const { limiting } = tallyOf(config, members);
+  return limiting.side === undefined ? limiting : undefined;
 }
 
 /** A leader counts the acknowledgements that have arrived, and its own disk. */
@@ -129,7 +121,7 @@ function acknowledgementCount(
   });
   const count = countAmong(config, holders);
   // An acknowledgement that arrived during a pause is not among the events.
-  return count !== undefined && 2 * count.have > count.voters ? [[commit.id, count]] : [];
+  return count !== undefined && count.have >= count.needed ? [[commit.id, count]] : [];
 }
 
 /** A candidate's votes are counted when it wins, or when it has stopped campaigning. */

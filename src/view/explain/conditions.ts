@@ -4,10 +4,10 @@
  */
 import { memberName } from '../../base/index.ts';
 import { watchObstacleOf } from '../changes/watchChanges.ts';
+import { waitForFirstEntry } from '../facts/requestProgress.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { Frame } from '../frame/frame.ts';
 import { isStale } from '../results/index.ts';
-import { explainFirstEntry } from './clientRequests.ts';
 import { explainElection } from './election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainAbsent, explainCutOff, explainJoint, explainLag, explainLogConflict } from './members.ts';
@@ -32,7 +32,7 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
     explainAbsent(frame, 'blocked') ??
     explainCutOff(frame, leader) ??
     explainAbsent(frame, 'paused') ??
-    explainAbsent(frame, 'stopped') ?? { why: explainFirstEntry(frame, leader) }
+    explainAbsent(frame, 'stopped') ?? { why: waitForFirstEntry(frame, leader) }
   );
 }
 

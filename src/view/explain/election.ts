@@ -1,8 +1,9 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
 
-import { canBeElected, hears, isInFlight, modelOf, ownConfig } from '../availability/index.ts';
+import { canBeElected, hears, isInFlight, modelOf } from '../availability/index.ts';
+import { explainObstacle } from '../facts/blockingFaults.ts';
+import { voteTallyOf } from '../facts/tallies.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { quorumOf } from '../frame/quorum.ts';
 import {
   canSucceed,
   frontRunner,
@@ -14,7 +15,6 @@ import {
 } from '../selectors/election.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainObstacle } from './faults.ts';
 
 type ElectionFinding = Finding & { readonly why: Rationale };
 
@@ -26,12 +26,16 @@ export function explainElection(frame: Frame, members = frame.members): Election
   if (split !== undefined || topCandidate === undefined) return split;
   const rivals = candidates.filter(({ role, term }) => role === topCandidate.role && term === topCandidate.term);
   const activity = { type: 'campaigns', candidates: rivals.map(({ name }) => name) } as const;
-  const refused = canSucceed(frame, topCandidate) ? undefined : mainVoteRejection(frame, topCandidate);
-  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
-  return {
-    activity,
-    why: explainUnelectable(frame, [topCandidate]) ?? explainLostVotes(frame, topCandidate) ?? countVotes(frame, topCandidate),
-  };
+  return { activity, why: explainFailingCampaign(frame, topCandidate) ?? countVotes(frame, topCandidate) };
+}
+
+/** Names the rejection, the faults or the lost messages because of which a candidate cannot win. */
+export function explainFailingCampaign(frame: Frame, candidate: MemberFrame): Rationale | undefined {
+  if (canSucceed(frame, candidate)) return explainUnelectable(frame, [candidate]);
+  const refused = mainVoteRejection(frame, candidate);
+  if (refused !== undefined) return { type: 'refused', refused };
+  const losses = voteLossesOf(frame, candidate);
+  return explainUnelectable(frame, [candidate]) ?? (losses && { type: 'votesLost', losses });
 }
 
 /** Several candidates have voted for themselves, and none is ahead or none can win. */
@@ -42,9 +46,8 @@ function explainSplit(frame: Frame): ElectionFinding | undefined {
 }
 
 function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
-  const { term, name, role, votes } = candidate;
-  const granted = votes.filter((vote) => vote === 'granted').length;
-  const counts = { candidate: name, granted, needed: quorumOf(ownConfig(frame, candidate)) };
+  const { term, name, role } = candidate;
+  const counts = { candidate: name, ...voteTallyOf(frame, candidate).limiting };
   if (role !== 'candidate') return { type: 'preVote', term: term + 1, ...counts };
   const isVoteInFlight = (voter: MemberFrame) =>
     isInFlight(modelOf(frame), 'voteGranted', voter, candidate, (vote) => vote.term === term);
@@ -60,10 +63,4 @@ function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
 /** Names the faults that keep all of these members from being elected. */
 export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
   return explainObstacle(frame, (model) => members.some((member) => canBeElected(model, member) !== 'no'));
-}
-
-/** Names the lost messages of a candidate that cannot win its campaign. */
-function explainLostVotes(frame: Frame, candidate: MemberFrame): Rationale | undefined {
-  const losses = canSucceed(frame, candidate) ? undefined : voteLossesOf(frame, candidate);
-  return losses && { type: 'votesLost', losses };
 }

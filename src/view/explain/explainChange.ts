@@ -5,11 +5,12 @@
  */
 
 import { unreachable } from '../../base/index.ts';
+import { waitForFirstEntry } from '../facts/requestProgress.ts';
 import type { Change } from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { explainAction } from './actions.ts';
 import { activityOf } from './changeRows.ts';
-import { explainCommand, explainFirstEntry } from './clientRequests.ts';
+import { explainCommand } from './clientRequests.ts';
 import { explainAlarm, explainLateWatches, explainShortage, mainCondition } from './conditions.ts';
 import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
@@ -96,7 +97,7 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       return change.only === undefined ? { activity } : explainPartialMajority(change.only, situation);
     case 'elected': {
       if (change.isFirst || change.leader !== leader?.name || change.term !== leader.term) return mainCondition(situation);
-      return { activity, why: explainFirstEntry(frame, leader) ?? wonVotesOf(change) };
+      return { activity, why: waitForFirstEntry(frame, leader) ?? wonVotesOf(change) };
     }
     case 'alarm':
       return change.alarm === undefined ? event() : explainAlarm(situation);

@@ -4,7 +4,9 @@
  */
 
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import type { Claim, ElectionObstacle, MemberShortage, Prospect, WithClaims } from '../availability/index.ts';
+import type { Claim, WithClaims } from '../availability/index.ts';
+import type { ElectionObstacle } from '../facts/electionObstacle.ts';
+import type { RequestProgress, RequestWait } from '../facts/requestProgress.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { StatedChange, WatchAt, WatchObstacle } from '../frame/changeTypes.ts';
@@ -14,7 +16,7 @@ import type { LockStatus } from '../frame/lockTypes.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { NetworkShape } from '../frame/networkShape.ts';
-import type { CommandPhase } from '../frame/operations.ts';
+import type { VoterCount } from '../frame/quorum.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
@@ -58,16 +60,8 @@ export type ClusterActivity =
   /** A resumed watch got `count` events, of which `older` had happened before its creation. */
   | { readonly type: 'watchReplayed'; readonly clients: readonly number[]; readonly count: number; readonly older: number }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
-  /** A command is open. `completes` is `uncertain` while a fault or an election holds it up. */
-  | ({
-      readonly type: 'command';
-      readonly command: string;
-      readonly call: number;
-      readonly phase: CommandPhase;
-      /** The request makes no progress in its phase. */
-      readonly isStuck?: boolean;
-      readonly isLost?: boolean;
-    } & Prospect)
+  /** A command is open. */
+  | ({ readonly type: 'command'; readonly command: string; readonly call: number } & Omit<RequestProgress, 'wait'>)
   /** A fault or repair has changed no fact. With `isActive`, it is in the list of active faults. */
   | { readonly type: 'fault'; readonly fault: ActionDescription; readonly isActive: boolean }
   | { readonly type: 'network'; readonly shape: NetworkShape }
@@ -79,11 +73,7 @@ export type ClusterActivity =
   /** `delaysWrites`: the voters with healthy disks are no quorum. */
   | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean; readonly delaysWrites: boolean };
 
-interface VoteCount {
-  readonly candidate: string;
-  readonly granted: number;
-  readonly needed: number;
-}
+type Votes = VoterCount & { readonly candidate: string };
 
 /** Any `tolerated` of the `members` voters may fail. If none may, the loss of any of `critical` would prevent a leader. */
 export interface ToleranceCount extends WithClaims {
@@ -102,16 +92,6 @@ export type Rationale =
   | { readonly type: 'singleMember' }
   /** The leader is blocked in fsync. The election timer of `first` expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
-  /**
-   * These members are waiting for their disks. Together with the faults in `others`, that blocks a quorum. `syncTime` is Infinity
-   * for a stalled disk, and undefined if the members' fsync times differ.
-   */
-  | {
-      readonly type: 'waitsForSync';
-      readonly members: readonly string[];
-      readonly syncTime: number | undefined;
-      readonly others: readonly ActionDescription[];
-    }
   /** The member's disk is slow or stalled. With `isIdle`, its whole log is on disk. */
   | { readonly type: 'disk'; readonly member: string; readonly syncTime: number; readonly isIdle: boolean }
   /** The member's clock runs at another rate, which gives its timers these lengths in virtual time. */
@@ -130,33 +110,19 @@ export type Rationale =
   | ({ readonly type: 'faultTolerance'; readonly running: number; readonly needed: number } & ToleranceCount)
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle }
   | { readonly type: 'firstTimer'; readonly member: string }
-  | ({ readonly type: 'preVote'; readonly term: number } & VoteCount)
+  | ({ readonly type: 'preVote'; readonly term: number } & Votes)
   /**
    * The candidate collects votes. Those of `votesInFlight` are on their way, and the members `unaware` have not heard of the term.
    */
-  | ({ readonly type: 'votes'; readonly votesInFlight: readonly string[]; readonly unaware: readonly string[] } & VoteCount)
+  | ({ readonly type: 'votes'; readonly votesInFlight: readonly string[]; readonly unaware: readonly string[] } & Votes)
   | { readonly type: 'refused'; readonly refused: VoteRejection }
   | { readonly type: 'votesLost'; readonly losses: VoteLosses }
   | { readonly type: 'sawLaterTerm'; readonly old: string; readonly term: number }
   /** The leader of `term` has overwritten entries from `index` on. */
   | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
   | SplitTally
-  | { readonly type: 'firstEntry' | 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
-  | { readonly type: 'sent' | 'responded' | 'applied' | 'timedOut' | 'readAsked' | 'readConfirmed'; readonly member: string }
-  /** The request waits in this state. */
-  | { readonly type: 'request'; readonly state: RequestState }
-  | { readonly type: 'readChecks'; readonly leader: string; readonly claims: readonly Claim[] }
-  /**
-   * The entry is committed. `claims`: the reachable members that do not know yet learn of it. `endpoint`: the member that will
-   * respond; undefined if it has stopped. `cannotHearLeader`: it has not learned of the commit and cannot hear the leader.
-   */
-  | {
-      readonly type: 'onMajority';
-      readonly endpoint: string | undefined;
-      readonly cannotHearLeader: boolean;
-      readonly index: number;
-      readonly claims: readonly Claim[];
-    }
+  | RequestWait
+  | { readonly type: 'timedOut'; readonly member: string }
   | {
       readonly type: 'stepsDown';
       readonly old: string;
@@ -175,7 +141,6 @@ export type Rationale =
       readonly term: number;
       readonly claims: readonly Claim[];
     }
-  | ({ readonly type: 'hearsNoQuorum'; readonly leader: string; readonly sinceQuorumContact: number } & MemberShortage)
   /** The small line gives the result's details. If the request got no response, it had stopped in the state `request`. */
   | { readonly type: 'result'; readonly result: CommandResult; readonly request: RequestState | undefined }
   | { readonly type: 'lostWrite'; readonly write: LostWrite }
@@ -214,11 +179,6 @@ export type Rationale =
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
   /** The sentence says what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
-  /**
-   * With `isBlocking`, these faults stop what the headline describes. Otherwise they are all active faults, and nothing is
-   * predicted.
-   */
-  | { readonly type: 'faults'; readonly faults: readonly ActionDescription[]; readonly isBlocking: boolean }
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }

@@ -1,10 +1,10 @@
 /** Explains how many more failures a cluster with a leader can tolerate; the default when nothing else is happening. */
 import { absentMembers, claimTolerance, hears, modelOf, toleranceOf } from '../availability/index.ts';
+import { explainActiveFaults, waitsForSync } from '../facts/blockingFaults.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
 import type { Rationale } from './explanation.ts';
-import { explainActiveFaults, waitsForSync } from './faults.ts';
 import { explainStalledVoter } from './machines.ts';
 
 export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {

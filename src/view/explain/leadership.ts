@@ -3,32 +3,30 @@
 import {
   absenceOf,
   absentMembers,
-  activeLeaders,
   canAnyCommit,
   claimCommit,
   claimNoCommit,
   claimNoElection,
   claimStepDown,
-  electionObstacleOf,
-  firstTimer,
   groupOf,
   isActive,
   mayCommitInTerm,
-  memberShortageOf,
   membersIgnoring,
   modelOf,
   reachesQuorum,
   sourceOfNewerTerm,
 } from '../availability/index.ts';
+import { explainActiveFaults, explainCommitDelay, explainObstacle, explainSyncingVoters } from '../facts/blockingFaults.ts';
+import { electionObstacleOf } from '../facts/electionObstacle.ts';
+import { activeLeaders, firstTimer, highestTermLeader, oldClusterLeader, soleLeaderWithQuorum } from '../facts/leader.ts';
+import { memberShortageOf } from '../facts/shortage.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { hasFailedEarlier, isCampaigning } from '../selectors/election.ts';
-import { oldClusterLeader } from '../selectors/safetyBreach.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
 import type { Explanation, LeaderStatus, Rationale } from './explanation.ts';
-import { explainActiveFaults, explainCommitDelay, explainObstacle, explainSyncingVoters } from './faults.ts';
 import { timeSinceQuorumContact } from './quorumContact.ts';
 import type { Situation } from './situation.ts';
 
@@ -36,8 +34,7 @@ import type { Situation } from './situation.ts';
 const STEP_DOWN_WARNING = 0.7;
 
 export const situationOf = memoize((frame: Frame, isWithheld: boolean): Situation => {
-  const [first, second] = activeLeaders(frame);
-  const leader = first !== undefined && second === undefined && reachesQuorum(frame, first) ? first : undefined;
+  const leader = soleLeaderWithQuorum(frame);
   const { leaderStatus: status, why } = explainLeadership(frame, leader);
   const isClaim = isWithheld && (status.type === 'twoLeaders' || status.type === 'cutOffLeader');
   const leaderStatus = isClaim ? { ...status, canCommit: undefined, claims: [] } : status;
@@ -59,8 +56,7 @@ function explainLeadership(frame: Frame, leader: MemberFrame | undefined): Expla
 
 function explainNoLeader(frame: Frame): Explanation {
   // A paused or blocked leader keeps its role, also after a later term has begun.
-  const suspended = frame.members.find(({ role, health, former }) => role === 'leader' && health === 'up' && former === undefined);
-  const former = frame.members[frame.lastLeader - 1] ?? suspended;
+  const former = frame.members[frame.lastLeader - 1] ?? highestTermLeader(frame);
   const absence = former && absenceOf(frame, former);
   if (former !== undefined && absence === 'blocked') {
     const hasAnyTimedOut = frame.members.some((member) => isCampaigning(frame, member));

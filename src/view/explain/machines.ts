@@ -4,10 +4,10 @@ import { isActive } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
-import { clockRateOf, isInFaultySync, syncTimeOf, timingOf } from '../frame/machineSelectors.ts';
-import { canDecide, votersOf } from '../frame/membership.ts';
+import { clockRateOf, syncTimeOf, timingOf } from '../frame/machineSelectors.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { waitsForSync } from './faults.ts';
 import type { Situation } from './situation.ts';
 
 /** Names a running voter whose next fsync will not return. */
@@ -16,12 +16,6 @@ export function explainStalledVoter(frame: Frame): Rationale | undefined {
     (voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === Number.POSITIVE_INFINITY,
   );
   return stalled && diskReason(stalled, Number.POSITIVE_INFINITY);
-}
-
-/** Names those of the members that wait for an fsync on a faulty disk. */
-export function explainSyncing(frame: Frame, members: readonly (MemberFrame | undefined)[]): Rationale | undefined {
-  const syncing = frame.members.filter((member) => members.includes(member) && isInFaultySync(frame, member));
-  return syncing.length === 0 ? undefined : waitsForSync(frame, syncing);
 }
 
 function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number): Rationale {
@@ -48,7 +42,7 @@ function explainDisk(situation: Situation, member: MemberFrame, syncTime: number
   const { frame } = situation;
   const isStalled = syncTime === Number.POSITIVE_INFINITY;
   const healthy = votersOf(frame).filter((voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === undefined);
-  const isNeeded = !canDecide(frame, ordinalsOf(healthy));
+  const isNeeded = !hasQuorum(frame.config, ordinalsOf(healthy));
   const delaysWrites = isNeeded && !isStalled && !situation.isWithheld && frame.unsafe.length === 0;
   const activity = { type: 'disk', member: member.name, isStalled, delaysWrites } as const;
   return { activity, why: diskReason(member, syncTime) };

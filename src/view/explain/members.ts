@@ -17,14 +17,15 @@ import {
   replicates,
   statusOf,
 } from '../availability/index.ts';
+import { explainActiveFaults, explainFaultsOf, explainObstacle } from '../facts/blockingFaults.ts';
+import { fateOn } from '../facts/fate.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm, matchingIndex, namesOf } from '../frame/lookup.ts';
-import { isPresent, membershipStatusOf, quorumHalves, transferOf, votersOf } from '../frame/membership.ts';
+import { logEnd, matchingIndex, namesOf } from '../frame/lookup.ts';
+import { isPresent, membershipStatusOf, transferOf, votersOf } from '../frame/membership.ts';
+import { majoritiesOf } from '../frame/quorum.ts';
 import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
-import { fateOf } from '../selectors/entryFate.ts';
 import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
-import { explainActiveFaults, explainFaultsOf, explainObstacle } from './faults.ts';
 
 /** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
 export function explainLogConflict(frame: Frame, leader: MemberFrame, members = frame.members): Finding | undefined {
@@ -71,7 +72,7 @@ export function explainShutdown(frame: Frame): Finding | undefined {
 }
 
 export function explainJoint(frame: Frame): Finding | undefined {
-  const [old, incoming] = quorumHalves(frame);
+  const [old, incoming] = majoritiesOf(frame.config);
   if (old === undefined || incoming === undefined) return undefined;
   return { activity: { type: 'joint' }, why: { type: 'joint', old: old.needed, new: incoming.needed } };
 }
@@ -133,5 +134,5 @@ function conflictAt(frame: Frame, member: MemberFrame, leader: MemberFrame): num
   const index = matchingIndex(frame, member, leader) + 1;
   // Below the leader's first index, a snapshot replaces the whole log instead.
   if (index < leader.firstIndex || index > Math.min(logEnd(member.log), logEnd(leader.log))) return undefined;
-  return fateOf(frame, logTerm(member.log, index), index) === 'committed' ? undefined : index;
+  return fateOn(frame, member, index) === 'committed' ? undefined : index;
 }

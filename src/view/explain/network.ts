@@ -2,7 +2,8 @@
  * Explains cut links in the headline. The large line states the network's shape. The small line names the parts of that shape, and
  * says which members have lost contact with the leader or with a majority.
  */
-import { activeLeaders, quorumLossOf, reachesQuorum } from '../availability/index.ts';
+import { quorumLossOf, reachesQuorum } from '../availability/index.ts';
+import { activeLeaders } from '../facts/leader.ts';
 import type { NetworkEffect, NetworkShape } from '../frame/networkTypes.ts';
 import { complexNetworkOf, statedNetworkOf } from '../selectors/statedNetwork.ts';
 import { explainElection } from './election.ts';

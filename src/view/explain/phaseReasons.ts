@@ -5,23 +5,12 @@ import type { Explanation, Rationale } from './explanation.ts';
 import { quorumReason } from './quorumReason.ts';
 import type { Situation } from './situation.ts';
 
-const OF_REQUESTS: readonly Rationale['type'][] = [
-  'sent',
-  'counting',
-  'applied',
-  'responded',
-  'readAsked',
-  'readChecks',
-  'readConfirmed',
-];
-const OF_ELECTIONS: typeof OF_REQUESTS = ['firstTimer', 'preVote', 'votes', 'refused', 'votesLost', 'firstEntry'];
+const OF_ELECTIONS: readonly Rationale['type'][] = ['firstTimer', 'preVote', 'votes', 'refused', 'votesLost', 'firstEntry'];
 const NO_REASON: Rationale = { type: 'none' };
 
-export function isAboutPhase(why: Rationale): boolean {
-  if (why.type === 'request') return why.state.type === 'forwarded' && why.state.status === 'inFlight';
-  if (why.type === 'onMajority') return why.endpoint !== undefined && !why.cannotHearLeader;
-  if (why.type === 'splitVotes') return !why.isOver;
-  return OF_REQUESTS.includes(why.type) || OF_ELECTIONS.includes(why.type);
+/** A request's own steps are left to `isStuck`. */
+function isAboutPhase(why: Rationale): boolean {
+  return why.type === 'splitVotes' ? !why.isOver : OF_ELECTIONS.includes(why.type);
 }
 
 /** Returns the small line for playback. It leaves out the steps of an operation or a repair, and the clauses that time adds. */

@@ -1,4 +1,6 @@
 /** Explains the result of a command as it was recorded, and the state of a lock or a watch at the playhead. */
+
+import { explainActiveFaults } from '../facts/blockingFaults.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { Change } from '../frame/changeTypes.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
@@ -7,7 +9,6 @@ import type { LockSession } from '../frame/lockContenders.ts';
 import { blockingResultOf, watchStateOf } from '../results/blockingResults.ts';
 import { resultOf } from '../results/selectResult.ts';
 import type { ClusterActivity, Finding } from './explanation.ts';
-import { explainActiveFaults } from './faults.ts';
 import type { Situation } from './situation.ts';
 
 export function explainResult(

@@ -2,7 +2,8 @@
  * The headline of an unsafe run states a breach of safety, and cites no rule that is off. Its predictions are left to the model.
  */
 import { needsPaperCluster, type UnsafeSwitch } from '../../sim/index.ts';
-import { activeLeaders, isCommitStuck } from '../availability/index.ts';
+import { isCommitStuck } from '../availability/index.ts';
+import { activeLeaders } from '../facts/leader.ts';
 import type { Frame } from '../frame/frame.ts';
 import { SWITCH_EFFECTS } from '../frame/switchEffects.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';

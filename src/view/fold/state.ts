@@ -1,6 +1,7 @@
 /** The accumulator of the fold: the view state after a number of rows, as plain data. */
 import { type Chunks, chunkPush, cloneChunks, createChunks } from '../../base/index.ts';
 import { type Action, linkTable, MAX_MEMBERS } from '../../sim/index.ts';
+import { initialConfig } from '../frame/configFrame.ts';
 import { type ActiveFaults, NO_FAULTS } from '../frame/faultTypes.ts';
 import type {
   CallFrame,
@@ -19,7 +20,6 @@ import type { LockSession } from '../frame/lockContenders.ts';
 import type { CommittedLoss, NewCluster, TextVersion } from '../frame/logTypes.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
 import type { PhaseTable, TrackedOperation } from '../frame/operations.ts';
-import { initialConfig } from '../frame/quorum.ts';
 import type { AppliedNotes } from './appliedNotes.ts';
 import { type ChangeState, cloneChangeState, createChangeState } from './changeState.ts';
 

@@ -1,7 +1,6 @@
 /** Selectors for store alarms (NOSPACE, CORRUPT), and for the steps that recover from a full store. */
 import type { StoreNote } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
-import { highestTermLeader } from './lookup.ts';
 
 /** Why writes are rejected: a store is full, or differs from the others. */
 export type Alarm = 'nospace' | 'corrupt';
@@ -26,8 +25,7 @@ export function alarmAt(frame: Frame, member: MemberFrame): Alarm | undefined {
  * @param size bytes of the write's key and value
  * @returns undefined unless the leader has a NOSPACE alarm
  */
-export function nextSpaceRecoveryStep(frame: Frame, size: number): SpaceRecoveryStep | undefined {
-  const leader = highestTermLeader(frame);
+export function nextSpaceRecoveryStep(frame: Frame, leader: MemberFrame | undefined, size: number): SpaceRecoveryStep | undefined {
   if (leader === undefined || alarmAt(frame, leader) !== 'nospace') return undefined;
   // Any member that is still out of space would raise the alarm again.
   const stores = frame.members.flatMap((member) => storeOf(frame, member) ?? []);

@@ -11,6 +11,7 @@ import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
 import type { NetworkEffect } from './networkTypes.ts';
+import type { VoterCount } from './quorum.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -201,18 +202,13 @@ export type StatedChange =
   | { readonly type: 'alarm'; readonly alarm: StoreNote['alarm'] }
   | { readonly type: 'autoCompacted'; readonly revision: number };
 
-/** No member reaches a majority. During joint consensus, the numbers are those of the `side` that lacks it. */
-export interface VoterShortage {
+/** No member reaches a majority. `have` voters are running if the cause is `processes`, and otherwise no member reaches more. */
+export interface VoterShortage extends VoterCount {
   readonly cause: 'processes' | 'links' | 'stalledDisk' | 'slowDisk';
   /** These voters have the disks that are the cause. With any other cause, they are the paused voters. */
   readonly names: readonly string[];
   /** A learner is running, and does not count. */
   readonly hasLearner: boolean;
-  readonly side: 'old' | 'new' | undefined;
-  /** This many voters are running if the cause is `processes`. Otherwise no member reaches more than this many. */
-  readonly have: number;
-  readonly needed: number;
-  readonly voters: number;
 }
 
 export interface NamedWrite {

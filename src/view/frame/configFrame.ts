@@ -1,4 +1,5 @@
 /** Defines a cluster's configuration in a frame. */
+import { ordinalsUpTo } from '../../sim/index.ts';
 
 /** A configuration. Lists hold ordinals, ascending. Raft §6. */
 export interface ConfigFrame {
@@ -15,4 +16,10 @@ export interface ConfigFrame {
   readonly unplacedOutgoing: number;
   /** The unsafe switch `half-is-quorum` is on. */
   readonly isHalfQuorum?: true;
+}
+
+export function initialConfig(members: number): ConfigFrame {
+  const voters = ordinalsUpTo(members);
+  const none: readonly number[] = [];
+  return { index: 0, voters, votersOutgoing: none, learners: none, learnersNext: none, unplacedVoters: 0, unplacedOutgoing: 0 };
 }

@@ -1,4 +1,4 @@
-/** Basic lookups in a frame: a log's terms and last index, how far two logs match, and the current leader. */
+/** Basic lookups in a frame: a log's terms and last index, and how far two logs match. */
 import { type Chunks, chunkAt, chunkPush } from '../../base/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 
@@ -21,16 +21,6 @@ export function matchingIndex({ committed }: Pick<Frame, 'committed'>, member: M
   let index = Math.min(logEnd(member.log), logEnd(leader.log));
   while (index >= member.firstIndex && differs(index)) index--;
   return index;
-}
-
-/** The running leader with the highest term, except in a cluster that was replaced; undefined if there is none. */
-export function highestTermLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefined {
-  let top: MemberFrame | undefined;
-  for (const member of frame.members) {
-    if (member.health !== 'up' || member.role !== 'leader' || member.former !== undefined) continue;
-    if (top === undefined || member.term > top.term) top = member;
-  }
-  return top;
 }
 
 /** The highest term of any member. */

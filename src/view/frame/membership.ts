@@ -1,7 +1,6 @@
-/** Selectors for membership under the latest configuration: voters, learners, quorum halves, transfers and free slots. */
+/** Selectors for membership under the latest configuration: voters, learners, transfers and free slots. */
 
 import type { Frame, MemberFrame } from './frame.ts';
-import { hasQuorum, quorumAmong } from './quorum.ts';
 
 /** 'joining': added to the cluster but never started. 'removed': no longer in the configuration. */
 export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'removed';
@@ -38,35 +37,9 @@ export function presentOrdinals(frame: Frame): readonly number[] {
   return frame.members.filter(isPresent).map((member) => member.ordinal);
 }
 
-/** One majority that has to agree. Raft §6. */
-export interface QuorumHalf {
-  /** 'new' is the only half outside joint consensus. */
-  readonly side: 'old' | 'new';
-  /** Ordinals, ascending. */
-  readonly voters: readonly number[];
-  readonly needed: number;
-}
-
-/** The majorities that every decision needs: one, or two during joint consensus, the old one first. */
-export function quorumHalves({ config }: Pick<Frame, 'config'>): readonly QuorumHalf[] {
-  const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
-  const half = (side: QuorumHalf['side'], ordinals: readonly number[], unplaced: number): QuorumHalf => ({
-    side,
-    voters: ordinals,
-    needed: quorumAmong(config, ordinals.length + unplaced),
-  });
-  const incoming = half('new', voters, unplacedVoters);
-  return votersOutgoing.length === 0 ? [incoming] : [half('old', votersOutgoing, unplacedOutgoing), incoming];
-}
-
 /** The voters of both halves, except those without a slot. */
 export function votersOf(frame: Frame): readonly MemberFrame[] {
   return frame.members.filter((member) => member.isVoter);
-}
-
-/** Whether these members form a quorum, in both halves during joint consensus. */
-export function canDecide(frame: Frame, members: readonly number[]): boolean {
-  return hasQuorum(frame.config, members);
 }
 
 /**

@@ -1,24 +1,23 @@
 /** Describes one operation at the playhead as a row of phases, with the count of its majority. */
-import { memberName } from '../../base/index.ts';
-import { isCounted, ownConfig } from '../availability/index.ts';
-import { explainCommand } from '../explain/clientRequests.ts';
-import { situationOf } from '../explain/leadership.ts';
-import { hasPassed } from '../frame/discreteState.ts';
-import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { quorumHalves } from '../frame/membership.ts';
-import type { ElectionOperation, OperationPhase, RequestOperation, TrackedOperation } from '../frame/operations.ts';
-import { typedCommandOf } from '../results/index.ts';
-import { canSucceed, isCampaigning } from '../selectors/election.ts';
 
-/** A joint configuration has two counts, that of the old voters first. */
-export type MajorityCounts = readonly { readonly have: number; readonly needed: number }[];
+import { memberName } from '../../base/index.ts';
+import { ownConfig } from '../availability/index.ts';
+import { requestProgressOf } from '../facts/requestProgress.ts';
+import { ackTallyOf, voteTallyOf } from '../facts/tallies.ts';
+import { hasPassed } from '../frame/discreteState.ts';
+import type { Frame } from '../frame/frame.ts';
+import { ordinalsOf } from '../frame/lookup.ts';
+import type { ElectionOperation, OperationPhase, RequestOperation, TrackedOperation } from '../frame/operations.ts';
+import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
+import { typedCommandOf } from '../frame/typedCommand.ts';
+import { canSucceed, isCampaigning } from '../selectors/election.ts';
 
 export interface RowPhase {
   readonly phase: OperationPhase;
   /** These times may lie after the playhead. They are undefined if the run has not reached them. */
   readonly from?: number | undefined;
   readonly until?: number | undefined;
-  readonly counts?: MajorityCounts | undefined;
+  readonly counts?: QuorumTally['counts'] | undefined;
 }
 
 /** The acknowledgements of an entry that its leader has counted, including its own disk. */
@@ -26,7 +25,7 @@ export interface EntryTally {
   readonly leader: number;
   readonly term: number;
   readonly index: number;
-  readonly counts: MajorityCounts;
+  readonly counts: QuorumTally['counts'];
   readonly isCommitted: boolean;
 }
 
@@ -81,21 +80,19 @@ export function phasesOf(frame: Frame, operation: TrackedOperation): readonly Ro
   return kept.map((phase, i) => ({ phase, from: times[i], until: times[i + 1] ?? end }));
 }
 
-function countsOf({ members }: Frame, config: ConfigFrame, test: (voter: MemberFrame) => boolean): MajorityCounts {
-  return quorumHalves({ config }).map(({ voters, needed }) => {
-    const have = members.filter((member) => voters.includes(member.ordinal) && test(member)).length;
-    return { have: Math.min(have, needed), needed };
-  });
+/** The row draws a dot for each voter that is needed, so it leaves out any further ones. */
+function countsOf({ counts }: QuorumTally): QuorumTally['counts'] {
+  return counts.map((count) => ({ ...count, have: Math.min(count.have, count.needed) }));
 }
 
 const ENDINGS = { ok: 'done', error: 'failed', timeout: 'abandoned', canceled: 'abandoned' } as const;
 
 function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
   const { id, call, phase, starts } = request;
-  const tally = tallyOf(frame, request);
+  const tally = entryTallyOf(frame, request);
   const phases = phasesOf(frame, request).map((each) => (each.phase === 'replicating' ? { ...each, counts: tally?.counts } : each));
-  const activity = call.state === 'open' ? explainCommand(call.id, situationOf(frame, false))?.activity : undefined;
-  const whileOpen = activity?.type === 'command' && activity.isStuck ? 'stuck' : 'moving';
+  const open = frame.calls.find((each) => each.id === call.id && each.state === 'open');
+  const whileOpen = open && requestProgressOf(frame, open).isStuck ? 'stuck' : 'moving';
   const hasKey = call.kind === 'put' || call.kind === 'get' || call.kind === 'delete';
   const isCounting = !hasPassed(frame, (starts.committed ?? Number.POSITIVE_INFINITY) + frame.timing.slowestStep);
   return {
@@ -112,7 +109,7 @@ function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
 }
 
 /** Only the leader of an entry's own term commits it by counting. Raft §5.4.2. */
-function tallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally | undefined {
+function entryTallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally | undefined {
   const leader = entry && frame.members[entry.leader - 1];
   if (entry === undefined || leader?.role !== 'leader' || leader.term !== entry.term) return undefined;
   const { term, index } = entry;
@@ -121,22 +118,22 @@ function tallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryTally 
   // A later leader may commit the entry before this one has stepped down.
   if (isCommitted && leader.commitIndex < index) return undefined;
   // An entry that removes a voter also removes the record of its acknowledgement.
-  const isForgotten = ({ ordinal }: MemberFrame) => isCommitted && !ownConfig(frame, leader).voters.includes(ordinal);
-  const counts = countsOf(frame, config, (voter) => isCounted(leader, voter, index) || isForgotten(voter));
+  const forgotten = isCommitted
+    ? config.voters.concat(config.votersOutgoing).filter((voter) => !ownConfig(frame, leader).voters.includes(voter))
+    : [];
+  const counts = countsOf(tallyOf(config, [...ackTallyOf(frame, leader, index).members, ...forgotten]));
   return { leader: leader.ordinal, term, index, counts, isCommitted };
 }
 
 function electionRow(frame: Frame, election: ElectionOperation): PhaseRowData {
   const { id, member, phase: current, starts } = election;
   const candidate = frame.members[member - 1];
-  function votesIn(phase: OperationPhase): MajorityCounts | undefined {
+  function votesIn(phase: OperationPhase): QuorumTally['counts'] | undefined {
     if (candidate === undefined || !(phase in starts) || (phase !== 'preVote' && phase !== 'vote')) return undefined;
     // A member forgets its votes when its role changes. A phase that it has passed had a majority, unless a rule is off.
     if (phase === current ? !isCampaigning(frame, candidate) : frame.unsafe.length > 0) return undefined;
     return countsOf(
-      frame,
-      ownConfig(frame, candidate),
-      ({ ordinal }) => phase !== current || candidate.votes[ordinal - 1] === 'granted',
+      phase === current ? voteTallyOf(frame, candidate) : tallyOf(ownConfig(frame, candidate), ordinalsOf(frame.members)),
     );
   }
   const phases = phasesOf(frame, election).map((each) => ({ ...each, counts: votesIn(each.phase) }));

@@ -1,17 +1,11 @@
 /** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
 
-import {
-  absenceOf,
-  campaignTerm,
-  canLead,
-  leaderWithQuorum,
-  modelOf,
-  newerVoters,
-  obstaclesTo,
-  prospectOfCampaign,
-  winsCampaign,
-} from '../availability/index.ts';
-import type { Frame } from '../frame/frame.ts';
+import { absenceOf, campaignTerm, canLead, modelOf, newerVoters, prospectOfCampaign } from '../availability/index.ts';
+import { explainFailingCampaign } from '../explain/election.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
+import { voteTallyOf } from '../facts/tallies.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
 import {
   type BallotState,
@@ -21,11 +15,9 @@ import {
   isCampaigning,
   remainingCandidates,
   splitVote,
-  voteLossesOf,
 } from '../selectors/election.ts';
-import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import type { QuorumStatusData } from './types.ts';
-import { halvesOf, tallyOf } from './voterLists.ts';
+import { listVoters } from './voterLists.ts';
 
 const BALLOT_ORDER: readonly BallotState[] = [
   'itself',
@@ -50,27 +42,16 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
   const candidate = frontRunner(frame, viable);
   if (candidate === undefined) return undefined;
   const isPreVote = candidate.role === 'preCandidate';
-  const halves = halvesOf(
-    frame,
-    candidate,
-    (member) => ballotState(frame, candidate, member),
-    (state) => state === 'itself' || state === 'granted',
-    BALLOT_ORDER,
-  );
-  const model = modelOf(frame);
-  const prospect = prospectOfCampaign(model, candidate);
-  const isLost = prospect.completes === 'no';
+  const stateOf = (member: MemberFrame) => ballotState(frame, candidate, member);
   return {
     type: 'votes',
     candidate: candidate.name,
     term: campaignTerm(candidate),
     isPreVote,
-    ...tallyOf(halves),
-    ...prospect,
-    newer: isLost ? newerVoters(model, candidate).map(({ name }) => name) : [],
-    faults: obstaclesTo(model, (repaired) => winsCampaign(repaired, candidate) !== 'no'),
-    refused: isLost ? mainVoteRejection(frame, candidate) : undefined,
-    losses: voteLossesOf(frame, candidate),
+    ...listVoters(frame, candidate, voteTallyOf(frame, candidate), stateOf, BALLOT_ORDER),
+    ...prospectOfCampaign(modelOf(frame), candidate),
+    obstacle: explainFailingCampaign(frame, candidate),
+    newer: namesOf(newerVoters(modelOf(frame), candidate)),
     otherCandidates: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),

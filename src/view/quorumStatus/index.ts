@@ -1,3 +1,3 @@
 /** Public API of the quorum status. */
 export { quorumStatusOf } from './selectStatus.ts';
-export type { ConflictingEntry, DiskState, Half, QuorumStatusData, StuckCall, VoterTally } from './types.ts';
+export type { ConflictingEntry, DiskState, ListedVoters, QuorumStatusData, RequestStatus } from './types.ts';

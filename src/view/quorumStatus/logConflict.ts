@@ -1,11 +1,12 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
 import { firstWhere } from '../../base/index.ts';
-import { claimOverwrites, isActive, leaderWithQuorum, modelOf } from '../availability/index.ts';
+import { claimOverwrites, isActive, modelOf } from '../availability/index.ts';
+import { outlookOf } from '../facts/fate.ts';
+import { islandOf } from '../facts/islands.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
-import { islandOf } from '../frame/islands.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
-import { fateOf, isOnEveryElectable } from '../selectors/entryFate.ts';
 import { fillAt } from '../selectors/logGrid.ts';
 import type { ConflictingEntry, QuorumStatusData } from './types.ts';
 import { nameEntry } from './voterLists.ts';
@@ -25,7 +26,7 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
     const holders = comparableMembers(frame).filter(
       (member) => fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
     );
-    const fate = fateOf(frame, term, index);
+    const fate = outlookOf(frame, { term, index });
     const copies = holders.map((member) => ({ member, index }));
     entries.push({
       entry: nameEntry(frame, term, index),
@@ -35,7 +36,6 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
       disks: holders.filter((member) => member.durableIndex >= index).length,
       fate,
       ...(fate !== 'committed' && holders.some(({ lost }) => lost?.from === index) && { wasCommitted: true }),
-      isSafe: isOnEveryElectable(frame, term, index),
       claims: fate === 'replaced' && leader !== undefined ? claimOverwrites(modelOf(frame), leader, copies) : [],
       island: minorityIsland(frame, holders),
     });

@@ -1,12 +1,11 @@
-/** Quorum status during catch-up, leadership transfer and joint consensus. */
+/** Quorum status during catch-up and leadership transfer. */
 
-import { absenceOf, catchesUp, claimCatchUp, memberFaultsOf, modelOf, reaches } from '../availability/index.ts';
+import { catchesUp, claimCatchUp, memberFaultsOf, modelOf } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { transferOf } from '../frame/membership.ts';
 import { laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
-import type { QuorumStatusData, ReachState } from './types.ts';
-import { halvesOf } from './voterLists.ts';
+import type { QuorumStatusData } from './types.ts';
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
@@ -35,11 +34,4 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
   const leader = pending === undefined ? undefined : frame.members[pending.from - 1];
   const to = pending === undefined ? undefined : frame.members[pending.to - 1];
   return leader === undefined || to === undefined ? undefined : { type: 'transfer', leader: leader.name, to: to.name };
-}
-
-export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
-  const reach = (member: MemberFrame): ReachState =>
-    absenceOf(frame, member) ?? (reaches(frame, leader, member) ? 'reached' : 'unreachable');
-  const halves = halvesOf<ReachState>(frame, leader, reach, (state) => state === 'reached', ['reached']);
-  return halves.length < 2 ? undefined : { type: 'joint', term: leader.term, joint: halves };
 }

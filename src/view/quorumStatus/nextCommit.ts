@@ -3,19 +3,20 @@
 import {
   absenceOf,
   blockingRule,
-  commitsEntry,
   isActive,
+  isCounted,
   lacksOwnEntry,
   modelOf,
-  obstaclesTo,
   prospectOfEntry,
   reaches,
 } from '../availability/index.ts';
+import { explainCommitDelay } from '../facts/blockingFaults.ts';
+import { ackTallyOf } from '../facts/tallies.ts';
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, QuorumStatusData } from './types.ts';
-import { halvesOf, nameEntry, tallyOf } from './voterLists.ts';
+import { listVoters, nameEntry } from './voterLists.ts';
 
 const DISK_ORDER: readonly DiskState[] = [
   'ownDisk',
@@ -43,21 +44,19 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
   const nextAck = firstAck(frame, leader, index, (member) => states[member - 1] === 'ackSent');
   if (nextAck !== 0) states[nextAck - 1] = 'ackNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
-  const halves = halvesOf(frame, leader, stateOf, countsForQuorum, DISK_ORDER);
-  const model = modelOf(frame);
   return {
     type: 'commit',
     leader: leader.name,
     term: leader.term,
     entry: nameEntry(frame, logTerm(leader.log, index), index),
-    ...tallyOf(halves),
+    ...listVoters(frame, leader, ackTallyOf(frame, leader, index), stateOf, DISK_ORDER),
     learners: frame.members
       .filter((member) => member.isLearner)
       .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
     olderEntries: index - leader.commitIndex - 1,
     endpoint: respondingMember(frame, logTerm(leader.log, index), index),
-    ...prospectOfEntry(model, leader, index),
-    faults: obstaclesTo(model, (repaired) => commitsEntry(repaired, leader, index) !== 'no'),
+    ...prospectOfEntry(modelOf(frame), leader, index),
+    obstacle: explainCommitDelay(frame, leader, index),
   };
 }
 
@@ -68,13 +67,9 @@ function respondingMember(frame: Frame, term: number, index: number): string {
   return endpoint !== undefined && isActive(frame, endpoint) ? endpoint.name : '';
 }
 
-export function countsForQuorum(state: DiskState): boolean {
-  return state === 'ownDisk' || state === 'counted';
-}
-
 function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): DiskState {
-  if (member === leader) return member.durableIndex >= index ? 'ownDisk' : 'inMemory';
-  if ((leader.progress[member.ordinal - 1]?.match ?? 0) >= index) return 'counted';
+  if (isCounted(leader, member, index)) return member === leader ? 'ownDisk' : 'counted';
+  if (member === leader) return 'inMemory';
   const acks = frame.flights.filter(
     (flight) =>
       flight.kind === 'ack' &&

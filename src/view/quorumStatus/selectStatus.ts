@@ -1,47 +1,54 @@
 /** Selects the quorum status of a frame: a decision in progress, or else the most serious condition. */
 
-import { electionObstacleOf, leaderWithQuorum } from '../availability/index.ts';
+import { explainAbsent } from '../explain/members.ts';
+import { electionObstacleOf } from '../facts/electionObstacle.ts';
+import { leaderWithQuorum, oldClusterLeader } from '../facts/leader.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { oldClusterLeader, safetyBreachOf } from '../selectors/safetyBreach.ts';
-import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
+import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { healthyStatus, propagationStatus } from './commitPropagation.ts';
+import { conditionStatus, jointStatus, noQuorumStatus } from './conditions.ts';
 import { electionStatus, splitVoteStatus } from './election.ts';
-import { blockingSyncStatus, toleratedSyncStatus } from './fsync.ts';
 import { logConflictStatus } from './logConflict.ts';
-import { catchUpStatus, jointStatus, transferStatus } from './membership.ts';
+import { catchUpStatus, transferStatus } from './membership.ts';
 import { nextCommitStatus } from './nextCommit.ts';
-import { readIndexStatus } from './readIndex.ts';
+import { requestStatuses } from './requests.ts';
 import type { QuorumStatusData } from './types.ts';
 
 export function quorumStatusOf(frame: Frame): QuorumStatusData {
-  if (oldClusterLeader(frame) !== undefined) return { type: 'splitBrain' };
+  if (oldClusterLeader(frame) !== undefined) return conditionStatus(frame, {});
   const leader = leaderWithQuorum(frame);
-  const status =
+  return (
     openElection(frame) ??
-    (safetyBreachOf(frame) && { type: 'breach' }) ??
+    (safetyBreachOf(frame) && conditionStatus(frame, {})) ??
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
     (leader && nextCommitStatus(frame, leader)) ??
-    overwrittenCallStatus(frame) ??
-    blockingSyncStatus(frame) ??
-    noQuorumStatus(frame) ??
-    blockedCallStatus(frame) ??
-    (leader ? statusUnder(frame, leader) : (leaderlessStatus(frame) ?? oneWayLeaderStatus(frame)));
-  return status ?? { type: 'starting' };
-}
-
-function statusUnder(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
-  return (
-    readIndexStatus(frame, leader) ??
-    jointStatus(frame, leader) ??
-    catchUpStatus(frame, leader) ??
-    propagationStatus(frame, leader) ??
-    logConflictStatus(frame, false) ??
-    toleratedSyncStatus(frame) ??
-    healthyStatus(frame, leader)
+    waitingStatus(frame) ??
+    (leader ? statusUnder(frame, leader) : conditionStatus(frame, {}))
   );
 }
 
 function openElection(frame: Frame): QuorumStatusData | undefined {
   return electionObstacleOf(frame)?.claims.length ? undefined : (splitVoteStatus(frame) ?? electionStatus(frame));
+}
+
+function waitingStatus(frame: Frame): QuorumStatusData | undefined {
+  const requests = requestStatuses(frame);
+  return (
+    requests.find(({ isLost }) => isLost) ??
+    noQuorumStatus(frame, requests) ??
+    requests.find(({ diagnosis }) => diagnosis !== undefined) ??
+    requests.find(({ state }) => state.type === 'readIndex' && leaderWithQuorum(frame) !== undefined)
+  );
+}
+
+function statusUnder(frame: Frame, leader: MemberFrame): QuorumStatusData {
+  const blocked = explainAbsent(frame, 'blocked');
+  return (
+    jointStatus(frame, leader) ??
+    catchUpStatus(frame, leader) ??
+    propagationStatus(frame, leader) ??
+    logConflictStatus(frame, false) ??
+    (blocked ? conditionStatus(frame, blocked) : healthyStatus(frame, leader))
+  );
 }

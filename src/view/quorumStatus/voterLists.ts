@@ -4,34 +4,29 @@ import { ownConfig } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
-import { quorumHalves } from '../frame/membership.ts';
-import type { Half, Voter, VoterTally } from './types.ts';
+import { majoritiesOf, type QuorumTally } from '../frame/quorum.ts';
+import type { ListedVoters, Voter } from './types.ts';
 
 export function nameEntry(frame: Frame, term: number, index: number): EntryText {
   return entryText(frame.texts, term, index) ?? { index, term, kind: 'other', key: '', value: '', call: 0 };
 }
 
-/** The majorities that a decision of `decider` needs, with each voter's state. */
-export function halvesOf<State>(
+/** Adds each voter's state to the tally of a decision. */
+export function listVoters<State>(
   frame: Frame,
   decider: MemberFrame,
+  tally: QuorumTally,
   stateOf: (member: MemberFrame) => State,
-  counts: (state: State) => boolean,
   order: readonly State[],
-): readonly Half<State>[] {
-  return quorumHalves({ config: ownConfig(frame, decider) }).map(({ side, voters, needed }) => {
-    const states = frame.members
-      .filter((member) => voters.includes(member.ordinal))
-      .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) }));
-    return { side, needed, have: states.filter(({ state }) => counts(state)).length, voters: sortVoters(states, order) };
+): ListedVoters<State> {
+  const voterLists = majoritiesOf(ownConfig(frame, decider)).map(({ ordinals }) => {
+    const voters = frame.members.filter(({ ordinal }) => ordinals.includes(ordinal));
+    return sortVoters(
+      voters.map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
+      order,
+    );
   });
-}
-
-/** Counts in the half of the configuration that is further from its majority. */
-export function tallyOf<State>(halves: readonly Half<State>[]): Pick<VoterTally<State>, 'needed' | 'have' | 'voters' | 'joint'> {
-  const [first = { needed: 1, have: 0, voters: [] }, second] = halves;
-  const { needed, have, voters } = second && second.needed - second.have >= first.needed - first.have ? second : first;
-  return { needed, have, voters, joint: second ? halves : [] };
+  return { tally, voterLists };
 }
 
 const UNAVAILABLE = ['unreachable', 'blocked', 'paused', 'stopped', 'joining'];

@@ -1,9 +1,9 @@
 /** Reports how far an entry has come on each member, from the frame. */
 
+import { committedTerm } from '../facts/fate.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
-import { committedTerm } from '../selectors/entryFate.ts';
 import { fillAt, isCompacted } from '../selectors/logGrid.ts';
 
 export type EntryHolding =

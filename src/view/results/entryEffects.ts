@@ -1,11 +1,11 @@
 /** Decides whether entries have taken effect, and on which members. */
+
 import type { EntryRecord } from '../../sim/index.ts';
+import { fateOf } from '../facts/fate.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
-import { entryText } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { tablesOfCall } from '../frame/tablesAt.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
 import { commitTimeOf, timeOf } from './staleness.ts';
 
 /**
@@ -21,13 +21,7 @@ export function entryOf(frame: Frame, { result, generation }: EndedCall): EntryT
   if (isSameCluster && wasApplied(latest)) return latest;
   const own = [...(tables.texts[generation]?.at(-1)?.texts.values() ?? [])].filter(({ call }) => call === result.call);
   if (!isSameCluster) return own.at(-1);
-  return own.find((each) => wasApplied(each) && settledFateOf(frame, each) === 'committed') ?? latest;
-}
-
-/** Like `finalFateOf`. After a forced new cluster or lost entries, a term and an index may stand for another entry. */
-export function settledFateOf(frame: Frame, { term, index, call }: EntryText): 'committed' | 'lost' | undefined {
-  const isReused = index > (frame.newCluster?.index ?? index) || frame.losses?.some(({ from }) => index >= from);
-  return isReused && entryText(frame.texts, term, index)?.call !== call ? undefined : finalFateOf(frame, term, index);
+  return own.find((each) => wasApplied(each) && fateOf(frame, each) === 'committed') ?? latest;
 }
 
 /** Whether an entry was applied before a call was answered, and is not known to have been refused. */
@@ -37,14 +31,14 @@ export function tookEffectBefore(frame: Frame, entry: EntryRecord, { result, gen
   const isRefused = own?.type === 'leaseMissing' || (own?.type === 'failed' && own.effect === 'none');
   const isEarlier = entry.index < (frame.entryOfCall.get(result.call)?.index ?? Number.POSITIVE_INFINITY);
   const isApplied = timeOf(log.appliedAt, generation, entry.index) <= result.at;
-  return isEarlier && isApplied && !isRefused && settledFateOf(frame, entry) === 'committed';
+  return isEarlier && isApplied && !isRefused && fateOf(frame, entry) === 'committed';
 }
 
 /** Whether an entry was committed before a call began, and the member that responded had not applied it. */
 export function isMissedBy(frame: Frame, entry: EntryRecord, { result, generation, applied }: EndedCall): boolean {
   if (applied === undefined || entry.index <= applied || (entry.generation ?? 0) !== generation) return false;
   const committedAt = commitTimeOf(frame.callIndex.log, generation, entry.index);
-  return committedAt < result.begunAt && settledFateOf(frame, entry) === 'committed';
+  return committedAt < result.begunAt && fateOf(frame, entry) === 'committed';
 }
 
 /**

@@ -1,7 +1,6 @@
 /** The result of each command, which every view renders. */
 
 export type { CommandResult, EndpointReport, KeyChanges, RequestedRange } from '../frame/commandResult.ts';
-export { settledFateOf } from './entryEffects.ts';
+export { typedCommandOf } from '../frame/typedCommand.ts';
 export { requestedRangeOf } from './requestedRange.ts';
 export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';
-export { typedCommandOf } from './typedCommands.ts';

@@ -1,14 +1,15 @@
 /** The facts about leases that no response reports: a stale list, a restarted TTL, and a key that a put has detached. */
+
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord } from '../../sim/index.ts';
+import { committedTerm, fateOf } from '../facts/fate.ts';
 import type { EndedCall, TermStart } from '../frame/callIndex.ts';
 import type { DetachedKey, MissedLeaseChange } from '../frame/commandResult.ts';
 import { isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { shortKey } from '../frame/keyChanges.ts';
 import type { LogTables } from '../frame/logTypes.ts';
-import { committedTerm } from '../selectors/entryFate.ts';
-import { isMissedBy, settledFateOf } from './entryEffects.ts';
+import { isMissedBy } from './entryEffects.ts';
 
 /** A lease that was granted and has ended again makes no list stale. */
 export function missedLeaseChange(frame: Frame, call: EndedCall): MissedLeaseChange | undefined {
@@ -38,7 +39,7 @@ export function appliedTerm(frame: Frame, generation: number, applied: number): 
 /** Whether a lease was granted before a term, and still exists at the index `applied`. */
 export function isInherited(frame: Frame, lease: string, { index }: TermStart, applied: number): boolean {
   const entries = frame.callIndex.leaseEntries.get(lease);
-  const last = entries?.findLast((entry) => entry.index <= applied && settledFateOf(frame, entry) === 'committed');
+  const last = entries?.findLast((entry) => entry.index <= applied && fateOf(frame, entry) === 'committed');
   return last !== undefined && last.index < index && changeOf(frame, last) === 'granted';
 }
 

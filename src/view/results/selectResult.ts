@@ -5,6 +5,7 @@
 
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord, HistoryOperation } from '../../sim/index.ts';
+import { fateOf } from '../facts/fate.ts';
 import { endCall } from '../fold/endedCall.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
@@ -12,9 +13,8 @@ import { isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
 import { tablesOfCall } from '../frame/tablesAt.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
 import { blockingResultOf, contenderResults } from './blockingResults.ts';
-import { divergentTxns, entryOf, isMissedBy, isOverwritten, settledFateOf, tookEffectBefore } from './entryEffects.ts';
+import { divergentTxns, entryOf, isMissedBy, isOverwritten, tookEffectBefore } from './entryEffects.ts';
 import { falseCompareOf } from './falseCompare.ts';
 import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
@@ -140,9 +140,9 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
       };
     case 'failed': {
       if (logged !== undefined && isAlarm(logged)) return { ...result, effect: 'none' };
-      const fate = logged && result.effect === 'unknown' ? settledFateOf(frame, logged) : undefined;
-      if (fate === 'lost') return { ...result, effect: 'lost' };
-      if (fate === undefined || appliedAt(entry?.index) > frame.time) return result;
+      const fate = logged && result.effect === 'unknown' ? fateOf(frame, logged) : 'open';
+      if (fate === 'doomed') return { ...result, effect: 'lost' };
+      if (fate === 'open' || appliedAt(entry?.index) > frame.time) return result;
       const at = Math.max(result.at, appliedAt(entry?.index));
       return {
         ...result,
@@ -172,5 +172,5 @@ function missedCompaction(frame: Frame, call: EndedCall): number | undefined {
 }
 
 function hasRival(frame: Frame, { term, index }: NonNullable<CommandResult['entry']>): boolean {
-  return frame.unsafe.length > 0 && finalFateOf(frame, term, index) !== 'committed';
+  return frame.unsafe.length > 0 && fateOf(frame, { term, index }) !== 'committed';
 }

@@ -1,19 +1,12 @@
 /** Relates a call to the command that the user typed, which may make several. */
-import { COMMAND_NAMES } from '../../sim/index.ts';
+
 import { isComplete } from '../fold/commandSteps.ts';
 import { ordinalsIn } from '../fold/members.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import type { CallFrame, Frame } from '../frame/frame.ts';
+import type { Frame } from '../frame/frame.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
-
-/** The name of the command that makes a call, without arguments: `put`, `member add`, `lock`. */
-export function typedCommandOf({ callIndex }: Frame, call: CallFrame): string {
-  const blocking = (call.partOf?.contender ?? call).command?.split(' ')[0];
-  const request = callIndex.byCall.get(call.id)?.result.request ?? callIndex.log.open.get(call.id)?.request.type;
-  // The call log leaves out the workload.
-  return blocking ?? call.typed ?? (request === undefined ? call.kind : COMMAND_NAMES[request]);
-}
+import { typedCommandOf } from '../frame/typedCommand.ts';
 
 /**
  * The result of the whole command that an ended call belongs to. Undefined if its console has given up between two requests.

@@ -1,5 +1,6 @@
 /** Selectors for members that lag behind the leader. */
-import { catchesUp, isInFlight, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
+import { catchesUp, isInFlight, modelOf, reaches } from '../availability/index.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { snapshotInFlight } from '../frame/membership.ts';

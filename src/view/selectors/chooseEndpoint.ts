@@ -1,11 +1,11 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
 
 import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
-import { canLead, leaderWithQuorum, reaches } from '../availability/index.ts';
+import { canLead, reaches } from '../availability/index.ts';
+import { highestTermLeader, leaderWithQuorum } from '../facts/leader.ts';
 import { exactTime, hasPassed } from '../frame/discreteState.ts';
 import { isPaused, linkDelayOf } from '../frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { highestTermLeader } from '../frame/lookup.ts';
 
 /** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
 export type RequestRequirement =
@@ -30,7 +30,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
   const current = frame.members[member - 1];
   const leader = leaderWithQuorum(frame);
   if (need.type === 'lead') {
-    const anyLeader = leader ?? highestTermLeader(frame);
+    const anyLeader = highestTermLeader(frame);
     return anyLeader === current ? undefined : anyLeader;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !isPaused(frame, one.ordinal));

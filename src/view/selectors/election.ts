@@ -4,15 +4,14 @@ import {
   type Absence,
   absenceOf,
   campaignTerm,
-  firstTimer,
   guarantees,
   isActive,
-  leaderWithQuorum,
   lostVoteOf,
   modelOf,
   reaches,
   winsCampaign,
 } from '../availability/index.ts';
+import { firstTimer, leaderWithQuorum } from '../facts/leader.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 

@@ -1,11 +1,12 @@
 /** Finds the runs of etcd's internal entries, which the log folds into one cell each. */
+
+import { committedTerm } from '../facts/fate.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
 import type { IndexRange } from '../rules/decision.ts';
-import { committedTerm } from './entryFate.ts';
 
 /** Runs are searched for among this many committed entries. */
 const LOOKBACK = 100;

@@ -4,12 +4,12 @@
  */
 
 import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { committedTerm } from '../facts/fate.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keepAliveDeadline, type LockContender, type LockSession } from '../frame/lockContenders.ts';
 import type { LockDeparture, LockOwner, LockStatus } from '../frame/lockTypes.ts';
-import { committedTerm } from './entryFate.ts';
 import { highestAppliedIndex } from './storeLag.ts';
 
 /** The indexes of the entries that created and deleted a key; `deleted` is Infinity while it exists. */

@@ -4,18 +4,19 @@
  */
 
 import type { Chunks } from '../../base/index.ts';
+import { committedTerm, fateOn } from '../facts/fate.ts';
+import { islandOf } from '../facts/islands.ts';
+import { highestTermLeader } from '../facts/leader.ts';
 import { entryText, entryTextOn } from '../frame/entryTexts.ts';
 import type { Fill, Frame, Health, Island, MemberFrame, Role } from '../frame/frame.ts';
-import { islandOf } from '../frame/islands.ts';
 import { isCut, isLinked } from '../frame/links.ts';
 import type { LockContender } from '../frame/lockContenders.ts';
 import type { EntryKind, EntryText } from '../frame/logTypes.ts';
-import { highestTermLeader, logEnd, logTerm } from '../frame/lookup.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
 import { tablesOn, textsOn } from '../frame/tablesAt.ts';
 import { catchUp } from './catchUp.ts';
 import { type DiscardedEntries, discardedEntries } from './discardedEntries.ts';
-import { committedTerm, isDoomedOn } from './entryFate.ts';
 import { lockStatusOf } from './lockStatus.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
@@ -239,7 +240,7 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
           member.former === undefined,
       ),
     replacedBy,
-    isDoomed: member.lost === undefined ? term !== 0 && isDoomedOn(frame, member, index) : replacedBy !== 0,
+    isDoomed: term !== 0 && fateOn(frame, member, index) === 'doomed',
     isSettled: fill === 'applied' && index <= settled,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,

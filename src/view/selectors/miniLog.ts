@@ -1,7 +1,8 @@
 /** Selects the end of a member's log, which stands at the member on the stage. */
+
+import { fateOn } from '../facts/fate.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { isDoomedOn } from './entryFate.ts';
 import { fillAt, isCompacted, newestIndex } from './logGrid.ts';
 
 export interface MiniCell {
@@ -43,5 +44,5 @@ export function miniLogOf(frame: Frame, member: MemberFrame, count: number): Min
 function cellAt(frame: Frame, member: MemberFrame, index: number): MiniCell {
   const fill = fillAt(member, index);
   if (fill === undefined) return { index, term: 0, fill: isCompacted(member, index) ? 'compacted' : 'none', isDoomed: false };
-  return { index, term: logTerm(member.log, index), fill, isDoomed: isDoomedOn(frame, member, index) };
+  return { index, term: logTerm(member.log, index), fill, isDoomed: fateOn(frame, member, index) === 'doomed' };
 }

@@ -4,6 +4,7 @@
  */
 
 import { isActive, reaches, reachesQuorum } from '../availability/index.ts';
+import { activeLeaders } from '../facts/leader.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { SafetyBreach } from '../frame/logTypes.ts';
 import { logEnd, logTerm, namesOf } from '../frame/lookup.ts';
@@ -12,7 +13,7 @@ import { logEnd, logTerm, namesOf } from '../frame/lookup.ts';
 export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
   if (frame.unsafe.length === 0) return undefined;
   const running = frame.members.filter((member) => isActive(frame, member));
-  const leaders = running.filter(({ role }) => role === 'leader');
+  const leaders = activeLeaders(frame).toSorted((a, b) => a.ordinal - b.ordinal);
   for (const leader of leaders) {
     const rivals = leaders.filter(({ term }) => term === leader.term);
     if (rivals.length > 1) return { type: 'sameTerm', leaders: namesOf(rivals), term: leader.term };
@@ -38,9 +39,4 @@ export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
 /** Whether two different leaders share a member, through which the older one learns of the newer term. */
 function areLinked(frame: Frame, one: MemberFrame, via: MemberFrame, other: MemberFrame): boolean {
   return one !== other && [one, other].every((leader) => leader === via || reaches(frame, leader, via));
-}
-
-/** The leader of a cluster that a forced new one was to replace. */
-export function oldClusterLeader({ members }: Frame): MemberFrame | undefined {
-  return members.find(({ former, role }) => former !== undefined && role === 'leader');
 }

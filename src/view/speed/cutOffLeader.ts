@@ -1,8 +1,12 @@
 /** Limits the automatic speed while a leader is cut off, so that the user has time to send it a write before it steps down. */
+
 import type { SimTime } from '../../sim/index.ts';
-import { activeLeaders, modelOf, reachesQuorum, stepsDown } from '../availability/index.ts';
+import { modelOf, reachesQuorum, stepsDown } from '../availability/index.ts';
+import { activeLeaders } from '../facts/leader.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { ordinalsOf } from '../frame/lookup.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 
 /** The limit stretches an election timeout to this much real time. */
 const STRETCHED_TIMEOUT_MS = 10_000;
@@ -14,7 +18,7 @@ const HEADLINE_CUT_OFF_MS = 6_000;
 /** The leader that is about to step down because it is cut off from a running quorum. */
 export const cutOffLeaderOf = memoize((frame: Frame): MemberFrame | undefined => {
   const running = frame.members.filter(({ health }) => health === 'up');
-  if (running.filter(({ isVoter }) => isVoter).length < frame.quorum) return undefined;
+  if (!hasQuorum(frame.config, ordinalsOf(running))) return undefined;
   return running.find(
     (member) => member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes',
   );

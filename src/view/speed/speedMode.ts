@@ -2,7 +2,8 @@
 
 import { clamp, formatHex } from '../../base/index.ts';
 import type { ClientActivity } from '../../sim/index.ts';
-import { activeLeaders, carries, getsHeartbeats, isActive, modelOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { carries, getsHeartbeats, isActive, modelOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { activeLeaders } from '../facts/leader.ts';
 import { memoize } from '../frame/discreteState.ts';
 import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from '../frame/frame.ts';

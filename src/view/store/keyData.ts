@@ -1,9 +1,9 @@
 /** A member's keys with their versions, whose store is shown by default, and which log entry created which revision. */
 
+import { committedTerm } from '../facts/fate.ts';
+import { highestTermLeader } from '../facts/leader.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { highestTermLeader } from '../frame/lookup.ts';
-import { committedTerm } from '../selectors/entryFate.ts';
 
 /** One change of a key. A deletion has version 0. */
 export interface PastVersion {

@@ -6,8 +6,8 @@ import { type Bytes, firstWhere, utf8Decode, utf8Encode, ZERO_ID } from '../../b
 import { type Compare, type KeyValue, pairHolds, rangeContains } from '../../engine/kv/index.ts';
 import type { ApiRequest, PutRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
+import { fateOf } from '../facts/fate.ts';
 import type { Frame } from '../frame/frame.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
 
 /** Reads a key as it was before the entry at `index`. */
 export type KeyReader = (key: Bytes, index: number) => KeyValue | undefined;
@@ -20,7 +20,7 @@ export function appliedRequests(frame: Frame, journal: readonly JournalEntry[], 
   for (const { action } of journal) {
     if (action.type !== 'call') continue;
     const entry = frame.entryOfCall.get(action.call);
-    if (entry !== undefined && entry.index <= appliedIndex && finalFateOf(frame, entry.term, entry.index) === 'committed')
+    if (entry !== undefined && entry.index <= appliedIndex && fateOf(frame, entry) === 'committed')
       requests.set(entry.index, action.request);
   }
   return new Map([...requests].sort(([a], [b]) => a - b));

@@ -2,7 +2,7 @@
 
 import { truncate } from '../../base/index.ts';
 import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
-import { leaderWithQuorum } from '../availability/index.ts';
+import { leaderWithQuorum } from '../facts/leader.ts';
 import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
 import { type ClusterState, clusterStateAt, followsRaft, type WhyContext } from './clusterState.ts';

@@ -2,6 +2,7 @@
 
 import type { MemberRaftState } from '../../sim/index.ts';
 import { replicates } from '../availability/index.ts';
+import { highestTermLeader } from '../facts/leader.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { snapshotNeedOf } from '../selectors/catchUp.ts';
 import { type ClusterState, clusterStateAt, type WhyContext } from './clusterState.ts';
@@ -30,16 +31,18 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Par
 
 /** Says why the leader cannot commit, and then why it still leads or why its own side is not enough. */
 function cutOffSummary(
-  { members }: ClusterState,
+  { model }: ClusterState,
   { member, term }: MemberRaftState,
   obstacles: readonly Reason[],
 ): readonly Reason[] | undefined {
   const [obstacle] = obstacles;
   if (obstacle?.type !== 'noQuorum' || obstacles.length > 1) return undefined;
-  const successor = [...members.values()].find((other) => other.role === 'StateLeader' && other.term > term);
+  const successor = highestTermLeader(model.frame);
   return [
     obstacle,
-    successor ? { type: 'unawareOfTerm', member, term: successor.term } : { type: 'principle', name: 'countsAllVoters' },
+    successor && successor.term > term
+      ? { type: 'unawareOfTerm', member, term: successor.term }
+      : { type: 'principle', name: 'countsAllVoters' },
   ];
 }
 

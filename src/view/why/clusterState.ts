@@ -1,4 +1,3 @@
-/** Reads the members of a run, and its availability model, just before one instant. */
 import { raftTermAt } from '../../engine/raft/index.ts';
 import {
   type CausalEvent,
@@ -13,7 +12,7 @@ import {
 } from '../../sim/index.ts';
 import { type Model, modelOf } from '../availability/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import type { QuorumCount, Reason } from './reasons.ts';
+import type { Reason } from './reasons.ts';
 
 /** A run's past. */
 export interface WhySource {
@@ -48,19 +47,6 @@ export function clusterStateAt(source: WhySource, time: number): ClusterState {
   const isPaused = (member: number) => run.kernel.members[member - 1]?.isPaused === true;
   const members = new Map([...run.hosts].map(([member, host]) => [member, memberRaftStateOf(host, isPaused(member))]));
   return { time, run, members, model: modelOf(frame) };
-}
-
-/** Compares the voters among `members` with the configuration's majority, or with both of a joint one. */
-export function countQuorum(config: Configuration, members: readonly number[]): QuorumCount {
-  const { voters, votersOutgoing, quorum, quorumOutgoing } = config;
-  const among = (half: readonly number[]) => members.filter((member) => half.includes(member));
-  return {
-    members: among([...voters, ...votersOutgoing]).sort((a, b) => a - b),
-    needed: quorum,
-    voters: voters.length,
-    outgoing: votersOutgoing.length === 0 ? undefined : { needed: quorumOutgoing, voters: votersOutgoing.length },
-    isMet: among(voters).length >= quorum && among(votersOutgoing).length >= quorumOutgoing,
-  };
 }
 
 /** The term of a member's entry at `index`; 0 if it has none there, or has compacted it. */

@@ -1,14 +1,16 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
 import { type CausalEvent, type EventOf, type MemberRaftState, memberRef } from '../../sim/index.ts';
-import { expiringTimers, guarantees, lostVoteOf } from '../availability/index.ts';
+import { guarantees, lostVoteOf } from '../availability/index.ts';
+import { expiringTimers } from '../facts/leader.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
+import { tallyOf } from '../frame/quorum.ts';
 import { ballotState, votesCastFor } from '../selectors/election.ts';
 import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, refusalsOf, roleChanges } from './campaignEvents.ts';
 import { summarizeCampaign } from './campaignEvidence.ts';
-import { type ClusterState, clusterStateAt, countQuorum, isWin, type WhyContext, winOf } from './clusterState.ts';
+import { type ClusterState, clusterStateAt, isWin, type WhyContext, winOf } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { faultStatus, faultsInEffect } from './faultsInEffect.ts';
 import {
@@ -202,7 +204,7 @@ function lostCampaign(
   const cluster = clusterStateAt(source, endEvent?.at ?? winEvent.at);
   const state = cluster.members.get(other);
   const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
-  const granted = state && countQuorum(state.config, state.tally.granted);
+  const granted = state && tallyOf(state.config, state.tally.granted);
   const counted: Reason[] =
     granted === undefined
       ? []

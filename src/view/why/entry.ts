@@ -2,11 +2,13 @@
 
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
+import { fateByCommittedLog } from '../facts/fate.ts';
+import { leadersAmong } from '../facts/leader.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import { writeLabel } from '../frame/keyChanges.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { finalFateOf } from '../selectors/entryFate.ts';
-import { type ClusterState, clusterStateAt, countQuorum, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
+import { tallyOf } from '../frame/quorum.ts';
+import { type ClusterState, clusterStateAt, type StatusReasons, termAt, type WhyContext } from './clusterState.ts';
 import { summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { reasonOf } from './eventReasons.ts';
 import { inactivity, missingQuorum, peersOf, withSlowDisk } from './obstacles.ts';
@@ -51,8 +53,9 @@ export function uncommittedStatus(
   events: readonly CausalEvent[],
 ): StatusReasons & { readonly isOverwritten: boolean } {
   const appended = events[0] ?? null;
-  const members = [...cluster.members.values()];
-  const leaders = members.filter((member) => member.role === 'StateLeader' && member.term >= term).sort((a, b) => b.term - a.term);
+  const leaders = leadersAmong(cluster.model.frame.members).flatMap((leader) =>
+    leader.term >= term ? (cluster.members.get(leader.ordinal) ?? []) : [],
+  );
   const holder = leaders.find(({ member }) => termAt(cluster, member, index) === term);
   const [top] = leaders;
   const truncation = events.findLast((event) => event.kind === 'truncate');
@@ -121,7 +124,7 @@ function lostLeadership(log: EventLog, cluster: ClusterState, appended: CausalEv
 /** A reason if the committed log rules this entry out, or would without an unsafe switch. */
 export function superseded({ model }: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
   const { committed } = model.frame;
-  if (finalFateOf({ committed, unsafe: [] }, term, index) !== 'lost') return undefined;
+  if (fateByCommittedLog({ committed, unsafe: [] }, { term, index }) !== 'doomed') return undefined;
   const byIndex = Math.min(index, logEnd(committed));
   const byTerm = logTerm(committed, byIndex);
   return { type: 'superseded', index, term, byIndex, byTerm, isOfCall: false, isFinal: guarantees(model, 'safety') };
@@ -129,5 +132,5 @@ export function superseded({ model }: ClusterState, { term, index }: LogPosition
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {
   const holders = progress.filter((peer) => peer.matchIndex >= index).map((peer) => peer.member);
-  return { type: 'awaitsAcks', leader: member, index, stored: countQuorum(config, holders) };
+  return { type: 'awaitsAcks', leader: member, index, stored: tallyOf(config, holders) };
 }

@@ -2,13 +2,16 @@
  * Chooses the summary and the evidence for an entry that is committed, waits or is lost. Each function takes the entry's events.
  * The summaries state Raft's rules, so a run with an unsafe switch gets none.
  */
+
 import type { CausalEvent, Configuration, EventOf, LogPosition } from '../../sim/index.ts';
+import { leadersAmong } from '../facts/leader.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
+import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
 import { faultBehind, repairOf } from './causes.ts';
-import { type ClusterState, countQuorum, followsRaft, votersOf, type WhyContext, winOf } from './clusterState.ts';
+import { type ClusterState, followsRaft, votersOf, type WhyContext, winOf } from './clusterState.ts';
 import { type EventRow, eventEvidence, type ReplicaRow, rowOf, type ShortAnswer } from './evidence.ts';
 import { absenceOf, requestFaults } from './obstacles.ts';
-import type { QuorumCount, Reason } from './reasons.ts';
+import type { Reason } from './reasons.ts';
 
 /** @param response the answer to the client, if the question is about the request */
 export function summarizeCommit(
@@ -21,7 +24,7 @@ export function summarizeCommit(
   const commit = events.find((event) => event.kind === 'commit');
   if (!commit?.isLeader || !followsRaft(context)) return {};
   const holders = commit.progress.filter(({ matchIndex }) => matchIndex >= commit.index).map(({ member }) => member);
-  const stored = countQuorum(commit.config, holders);
+  const stored = tallyOf(commit.config, holders);
   if (!stored.isMet) return {};
   const synced = events.findLast(
     (event) => event.kind === 'fsync' && event.at <= commit.at && stored.members.includes(event.member),
@@ -49,9 +52,9 @@ export function summarizeCommit(
 export function summarizeWait(cluster: ClusterState, { term, index }: LogPosition, [append]: readonly CausalEvent[]): ShortAnswer {
   const { frame } = cluster.model;
   const holders = frame.members.filter(({ log }) => index <= logEnd(log) && logTerm(log, index) === term);
-  const running = holders.flatMap(({ ordinal }) => cluster.members.get(ordinal) ?? []).sort((a, b) => b.term - a.term);
-  const leader = running.find(({ role }) => role === 'StateLeader');
-  const sender = leader ?? running.find(({ member }) => append?.kind === 'append' && member === append.member);
+  const leader = cluster.members.get(leadersAmong(holders)[0]?.ordinal ?? 0);
+  const appender = holders.find(({ ordinal }) => append?.kind === 'append' && ordinal === append.member);
+  const sender = leader ?? cluster.members.get(appender?.ordinal ?? 0);
   if (sender === undefined) return {};
 
   function stateOf(member: number): ReplicaRow['state'] {
@@ -69,7 +72,7 @@ export function summarizeWait(cluster: ClusterState, { term, index }: LogPositio
     return { member, state, obstacle: absenceOf(cluster, member, sender.member) ?? fault?.action };
   });
   const onDisk = holders.filter(({ durableIndex }) => durableIndex >= index);
-  const stored = countQuorum(
+  const stored = tallyOf(
     sender.config,
     onDisk.map(({ ordinal }) => ordinal),
   );
@@ -152,7 +155,7 @@ interface Replication {
   /** Every member that has ever stored the entry. */
   readonly holders: readonly number[];
   /** When a majority first had it at the same time. */
-  readonly majority: { readonly at: number; readonly stored: QuorumCount } | undefined;
+  readonly majority: { readonly at: number; readonly stored: QuorumTally } | undefined;
 }
 
 function replicationOf(events: readonly CausalEvent[], config: Configuration): Replication {
@@ -162,7 +165,7 @@ function replicationOf(events: readonly CausalEvent[], config: Configuration): R
     const isOnDiskAtBoot = event.kind === 'append' && event.at === 0;
     if (event.kind === 'fsync' || isOnDiskAtBoot) isHeld.set(event.member, true);
     else if (event.kind === 'truncate' && isHeld.has(event.member)) isHeld.set(event.member, false);
-    const stored = countQuorum(
+    const stored = tallyOf(
       config,
       [...isHeld.keys()].filter((member) => isHeld.get(member)),
     );

@@ -3,9 +3,10 @@
  * nothing to its two lines.
  */
 import { isFault, type JournalEntry, type LogPosition } from '../../sim/index.ts';
-import { activeLeaders, firstTimer, isCounted, leaderWithQuorum, quorumObstacleOf } from '../availability/index.ts';
+import { isCounted } from '../availability/index.ts';
 import type { ClusterActivity, Explanation, LeaderStatus, Rationale } from '../explain/explanation.ts';
-import { isAboutPhase } from '../explain/phaseReasons.ts';
+import { quorumObstacleOf } from '../facts/electionObstacle.ts';
+import { activeLeaders, firstTimer, leaderWithQuorum } from '../facts/leader.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { hasPassed } from '../frame/discreteState.ts';
@@ -34,7 +35,9 @@ const STATUS_QUESTIONS: QuestionTable<LeaderStatus> = {
 
 const ACTIVITY_QUESTIONS: QuestionTable<ClusterActivity> = {
   command: ({ call, phase, isStuck }, _, smallLine) => {
-    const isOnItsWay = !isStuck && (smallLine.type === 'readChecks' || (phase === 'asked' && isAboutPhase(smallLine)));
+    const isOnItsWay =
+      !isStuck &&
+      (smallLine.type === 'readChecks' || (phase === 'asked' && ['sent', 'readAsked', 'request'].includes(smallLine.type)));
     return !isOnItsWay && { type: phase === 'answered' ? 'response' : 'call', call };
   },
   waits: ({ call }) => ({ type: 'call', call }),

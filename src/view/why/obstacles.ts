@@ -1,6 +1,7 @@
 /**
  * Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named.
  */
+
 import { deepEqual } from '../../base/index.ts';
 import { actionRef, type EventRef, isLinked, type MemberRaftState } from '../../sim/index.ts';
 import {
@@ -13,19 +14,20 @@ import {
   type Model,
   mayCommitInTerm,
   membersIgnoring,
-  quorumObstacleOf,
   type RaftRequest,
   reaches,
   reachesUnlessBlocked,
   remediesOf,
 } from '../availability/index.ts';
+import { quorumObstacleOf } from '../facts/electionObstacle.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
-import { type ClusterState, countQuorum, type StatusReasons } from './clusterState.ts';
+import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
+import type { ClusterState, StatusReasons } from './clusterState.ts';
 import type { Unavailability } from './evidence.ts';
 import { type FaultInEffect, faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
-import type { QuorumCount, Reason, ReasonOf } from './reasons.ts';
+import type { Reason, ReasonOf } from './reasons.ts';
 
 /** The request for which a member in each role needs a quorum of responses. */
 const REQUESTS = {
@@ -55,8 +57,8 @@ export function peersOf({ model: { frame } }: ClusterState, member: number, rela
 }
 
 /** The voters among these members, in the configuration of `state`. */
-export function countAmong({ config }: MemberRaftState, members: readonly MemberFrame[]): QuorumCount {
-  return countQuorum(config, ordinalsOf(members));
+export function countAmong({ config }: MemberRaftState, members: readonly MemberFrame[]): QuorumTally {
+  return tallyOf(config, ordinalsOf(members));
 }
 
 function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
@@ -155,7 +157,7 @@ export function missingQuorum(
     return { reasons: [{ type: 'laterTerm', member, term: own.term, ahead, accepting, isUnanswered }], cause };
   }
   const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
-  return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);
+  return tallyOf(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);
 }
 
 /** Why the cluster elects no leader, with the repairs; empty if nothing is in the way. */

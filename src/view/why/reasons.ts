@@ -3,23 +3,15 @@
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { EventOf, LogPosition, StopReason } from '../../sim/index.ts';
-import type { ElectionObstacle, Remedy } from '../availability/index.ts';
+import type { Remedy } from '../availability/index.ts';
+import type { ElectionObstacle } from '../facts/electionObstacle.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { QuorumTally } from '../frame/quorum.ts';
 import type { CompareReport } from '../requests/types.ts';
 import type { RuleUse } from '../rules/decision.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
-
-/** Some voters, and the majority that they are compared with. */
-export interface QuorumCount {
-  readonly members: readonly number[];
-  readonly needed: number;
-  readonly voters: number;
-  /** The second majority of a joint configuration. */
-  readonly outgoing: { readonly needed: number; readonly voters: number } | undefined;
-  readonly isMet: boolean;
-}
 
 /** The fields of each type of reason that describes an event. `use` is the main rule of the member's decision at it. */
 interface EventFacts {
@@ -116,17 +108,17 @@ interface StateFacts {
   learner: { member: number };
   notVoter: { member: number };
   /** `granted`: the votes that it has received. `cast`: those that voters have recorded, which a pre-vote never is. */
-  campaigning: { member: number; isPreVote: boolean; granted: QuorumCount; cast: QuorumCount };
+  campaigning: { member: number; isPreVote: boolean; granted: QuorumTally; cast: QuorumTally };
   firstTimer: { member: number; resetAt: number; dueAt: number; next: { member: number; dueAt: number } | undefined };
   /** Of the voters that the leader of `term` reaches, those `ahead` are in a later term, and the others are `accepting`. */
-  laterTerm: { member: number; term: number; ahead: readonly number[]; accepting: QuorumCount; isUnanswered: boolean };
+  laterTerm: { member: number; term: number; ahead: readonly number[]; accepting: QuorumTally; isUnanswered: boolean };
   /**
    * `reached`: the running voters that it can exchange messages with. `isOneWay`: further voters get its messages, but cannot
    * respond.
    */
-  noQuorum: { member: number; reached: QuorumCount; isOneWay: boolean };
+  noQuorum: { member: number; reached: QuorumTally; isOneWay: boolean };
   noElection: { obstacle: ElectionObstacle; remedies: readonly Remedy[] };
-  reaches: { member: number; reached: QuorumCount };
+  reaches: { member: number; reached: QuorumTally };
   faultInEffect: { action: ActionDescription; since: number };
   /** `term` and `lastTerm`: the member's term at its first and last timeout. */
   repeatedTimeouts: { member: number; count: number; until: number; term: number; lastTerm: number };
@@ -138,11 +130,11 @@ interface StateFacts {
   /** The winner's timer expired at `at`, when the other's had `left` to run. `timeout` is 0 if a user made it expire. */
   timedOutLater: { winner: number; other: number; at: number; timeout: number; otherTimeout: number; left: number };
   /** `lag`: how long after the winner's the other's timer expired; negative if earlier. It had `granted` at `occurredAt`. */
-  outvoted: { winner: number; other: number; occurredAt: number; lag: number; isPreVote: boolean; granted: QuorumCount };
-  logBehind: { other: number; last: LogPosition; voter: number; voterLast: LogPosition; supporters: QuorumCount };
+  outvoted: { winner: number; other: number; occurredAt: number; lag: number; isPreVote: boolean; granted: QuorumTally };
+  logBehind: { other: number; last: LogPosition; voter: number; voterLast: LogPosition; supporters: QuorumTally };
   stillLeader: { member: number; term: number };
 
-  awaitsAcks: { leader: number; index: number; stored: QuorumCount };
+  awaitsAcks: { leader: number; index: number; stored: QuorumTally };
   /** `ownIndex`: the leader's first entry of its own term. */
   olderTerm: { leader: number; leaderTerm: number; index: number; term: number; ownIndex: number };
   /** With a switch, the leader's first uncommitted entry blocks every commit. */
@@ -169,13 +161,13 @@ interface StateFacts {
 /** The fields of each type of reason that appears only in an answer's summary or evidence. */
 interface SummaryFacts {
   /** `isLasting`: no wipe or forced new cluster has put committed entries at risk. */
-  majorityStored: { stored: QuorumCount; isLasting: boolean };
-  lacksMajority: { stored: QuorumCount };
+  majorityStored: { stored: QuorumTally; isLasting: boolean };
+  lacksMajority: { stored: QuorumTally };
   /** `wasOnMajority`: a leader of a later term had copied it to a majority. Raft, Figure 8. */
   neverCommitted: { wasOnMajority: boolean; isOverwritten: boolean };
   /** `holders` is set if no majority ever had the entry. */
   leaderAppended: { leader: number; index: number; holders?: readonly number[] | undefined };
-  onDisks: { stored: QuorumCount };
+  onDisks: { stored: QuorumTally };
   leaderCommitted: { leader: number; index: number };
   /** `committed`: the index of the entry whose commit ruled this one out. */
   wonWithout: { leader: number; term: number; committed: number | undefined };

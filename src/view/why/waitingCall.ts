@@ -1,7 +1,7 @@
 /** Finds where a client's request waits, and what keeps it there. */
 import { memberName } from '../../base/index.ts';
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
-import { deliveryOf, requestStateOf } from '../selectors/requestState.ts';
+import { deliveryOf, requestStateOf } from '../facts/requestState.ts';
 import { type ClusterState, type StatusReasons, termAt } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { reasonOf } from './eventReasons.ts';

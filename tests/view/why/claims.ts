@@ -2,7 +2,7 @@
 import { deepEqual, formatHex, readableKey } from '../../../src/base/index.ts';
 import { getKey } from '../../../src/engine/kv/index.ts';
 import { type InlineRun, type LogPosition, SECOND, TICK } from '../../../src/sim/index.ts';
-import type { QuorumCount, Reason, ReasonOf, RuleUse } from '../../../src/view/index.ts';
+import type { QuorumTally, Reason, ReasonOf, RuleUse } from '../../../src/view/index.ts';
 import { isCut, isRunning, type MemberState, reachOf, stateOf, statesOf } from './memberStates.ts';
 
 /** The instant that a reason describes. */
@@ -24,14 +24,19 @@ const majority = (voters: readonly number[]) => Math.floor(voters.length / 2) + 
 const isNewer = (a: LogPosition, b: LogPosition) => a.term > b.term || (a.term === b.term && a.index > b.index);
 
 /** The count is of the voters among `members`, in the configuration of `state`. */
-function matchesCount(count: QuorumCount, { voters, outgoing }: MemberState, members: readonly number[], isMet?: boolean): boolean {
+function matchesCount(count: QuorumTally, { voters, outgoing }: MemberState, members: readonly number[], isMet?: boolean): boolean {
   const has = (half: readonly number[]) =>
     half.length === 0 || half.filter((voter) => members.includes(voter)).length >= majority(half);
-  const expected: QuorumCount = {
+  const halves = [outgoing, voters].filter((half) => half.length > 0);
+  const expected = {
+    ...count,
     members: members.filter((member) => voters.includes(member) || outgoing.includes(member)).sort((a, b) => a - b),
-    needed: majority(voters),
-    voters: voters.length,
-    outgoing: outgoing.length === 0 ? undefined : { needed: majority(outgoing), voters: outgoing.length },
+    counts: halves.map((half) => ({
+      have: half.filter((voter) => members.includes(voter)).length,
+      needed: majority(half),
+      voters: half.length,
+      side: outgoing.length === 0 ? undefined : half === voters ? 'new' : 'old',
+    })),
     isMet: has(voters) && has(outgoing),
   };
   return deepEqual(count, expected) && (isMet === undefined || expected.isMet === isMet);

@@ -87,17 +87,17 @@ function reasonAgrees({ why }: Explanation, reason: Reason): boolean {
       return (
         !('have' in why) ||
         why.side !== undefined ||
-        (reason.reached.members.length === why.have && reason.reached.needed === why.needed)
+        (reason.reached.members.length === why.have && reason.reached.limiting.needed === why.needed)
       );
     case 'waits':
       return why.type !== 'request' || why.state.type === reason.state.type;
     case 'awaitsAcks':
-      return why.type !== 'counting' || reason.stored.outgoing !== undefined || reason.stored.members.length === why.counted;
+      return why.type !== 'counting' || reason.stored.limiting.have === why.have;
     case 'campaigning': {
       const name = `n${reason.member}`;
       if (why.type === 'splitVotes')
         return why.candidates.some((each) => each.name === name && each.votes === reason.cast.members.length);
-      return !('granted' in why) || why.candidate !== name || why.granted === reason.granted.members.length;
+      return !('candidate' in why) || why.candidate !== name || why.have === reason.granted.limiting.have;
     }
     default:
       return true;

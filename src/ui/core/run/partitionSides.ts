@@ -1,6 +1,7 @@
 /** The two sides of a partition: which members the Partition button cuts off, and which member a console connects to on each. */
 import {
   type Frame,
+  hasQuorum,
   highestTermLeader,
   type Island,
   isPresent,
@@ -29,7 +30,10 @@ export function minorityOf(frame: Frame): readonly number[] {
   );
   const ring = [...present.slice(first), ...present.slice(0, first)];
   const keepsQuorum = (size: number) =>
-    ring.slice(size).filter(({ isVoter, health }) => isVoter && health === 'up').length >= frame.quorum;
+    hasQuorum(
+      frame.config,
+      ring.slice(size).flatMap(({ ordinal, health }) => (health === 'up' ? ordinal : [])),
+    );
   let size = 1;
   while (2 * (size + 1) < ring.length && keepsQuorum(size + 1)) size++;
   return ring.slice(0, size).map(({ ordinal }) => ordinal);

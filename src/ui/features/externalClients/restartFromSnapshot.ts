@@ -1,5 +1,6 @@
 /** Replaces a run that has used up its request budget with one restored from its snapshot (keys, leases, users). Undoable. */
 
+import { latestLeaderWithQuorum } from '../../../view/index.ts';
 import { PAGE_CLIENT, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { tutorialOrFree } from '../../core/stores/activity.ts';
@@ -26,9 +27,9 @@ export async function restartFromSnapshot(app: AppServices): Promise<void> {
   });
 }
 
-/** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a leader or if the stream fails. */
+/** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a quorum, or if the stream fails. */
 function takeSnapshot(run: Run): Promise<string | undefined> {
-  const leader = run.frame().members.find(({ health, role }) => health === 'up' && role === 'leader');
+  const leader = latestLeaderWithQuorum(run.frame());
   if (leader === undefined) return Promise.resolve(undefined);
   const stream = {
     endpoints: [`${leader.name}:2379`],

@@ -3,7 +3,7 @@
  */
 
 import { deepEqual } from '../../../base/index.ts';
-import { endpointAbility, votersReached } from '../../../view/index.ts';
+import { countReached, endpointAbility } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
@@ -17,7 +17,7 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
   const side = useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint?.health !== 'up' || !explanations) return undefined;
-    return { have: votersReached(frame, endpoint), needed: frame.quorum, ability: endpointAbility(frame, endpoint) };
+    return { ...countReached(frame, endpoint), ability: endpointAbility(frame, endpoint) };
   }, deepEqual);
   if (summary === undefined) return undefined;
   return (

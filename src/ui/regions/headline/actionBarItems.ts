@@ -1,5 +1,13 @@
 /** Chooses and orders the quick actions, as a pure function of the frame. Each keeps its place, whatever the faults. */
-import { cutPairs, type Frame, networkOf, presentOrdinals, recoveryOf } from '../../../view/index.ts';
+import {
+  cutPairs,
+  type Frame,
+  highestTermLeader,
+  leadersAmong,
+  networkOf,
+  presentOrdinals,
+  recoveryOf,
+} from '../../../view/index.ts';
 import { isStartable } from '../../core/actions/faultActions.ts';
 
 export type ActionBarItem =
@@ -22,9 +30,13 @@ export function actionBarItems(frame: Frame, hasPendingWrite = false): readonly 
     .filter((each) => isStartable(each) && each.ordinal !== refused)
     .sort((a, b) => b.since - a.since);
   const paused = frame.members[(frame.faults.paused.at(-1) ?? 0) - 1];
-  const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
-  const leader = leaders.sort((a, b) => b.term - a.term)[0];
-  items.push({ type: 'stop', member: leader?.ordinal ?? 0, name: leader?.name ?? '', named: leaders.length > 1 });
+  const leader = highestTermLeader(frame);
+  items.push({
+    type: 'stop',
+    member: leader?.ordinal ?? 0,
+    name: leader?.name ?? '',
+    named: leadersAmong(frame.members).length > 1,
+  });
   if (count > 1) items.push({ type: 'cut' });
   const isPartitioned = ['groups', 'joinedByLink'].includes(networkOf(frame).type);
   if (isPartitioned) items.push({ type: 'heal', what: 'split' });

@@ -1,5 +1,7 @@
 /** The quorum card for the next commit: which voters have persisted and acknowledged the entry, and how many more are needed. */
+import { formatReason } from '../../../i18n/index.ts';
 import type { DiskState } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
 import type { FactProps, QuorumMessages, QuorumStatusOf } from './cardProps.ts';
 import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
@@ -9,41 +11,35 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
   const { index, term } = fact.entry;
   const learners = fact.learners.map((each) => ({ ...each, ...diskAppearance(each.state, messages), label: messages.learner }));
   const { bold, why } = describeCommit(fact, messages);
+  const { have, needed, voters, side } = fact.tally.limiting;
+  const all = useMessages();
+  const obstacle = fact.completes === 'no' && fact.obstacle && formatReason(all, fact.obstacle);
+  const older = fact.olderEntries > 0 && messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term);
   return (
     <QuorumCard
-      title={
-        fact.joint.length > 0
-          ? messages.commitJoint(index)
-          : messages.commit(index, fact.needed, fact.voters.length, fact.learners.length > 0)
-      }
-      count={{ ...fact, term }}
+      title={side === undefined ? messages.commit(index, needed, voters, learners.length > 0) : messages.commitJoint(index)}
+      count={{ have, needed, term }}
     >
       <MajorityBars count={fact} term={term} messages={messages} appearanceOf={diskAppearance} learners={learners} />
-      <CardText bold={bold}>{why}</CardText>
+      <CardText bold={bold} sentences={[obstacle || why, older]} />
     </QuorumCard>
   );
 }
 
 /** The conclusion and explanation for the state of the next commit. Exported for tests. */
-export function describeCommit(fact: QuorumStatusOf<'commit'>, messages: QuorumMessages) {
-  const { entry, olderEntries, term } = fact;
-  const { bold, why } = describeNextStep(fact, messages);
-  const note = olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(entry.index - olderEntries, entry.index - 1, term)}`;
-  return { bold, why: why + note };
-}
-
-function describeNextStep(fact: QuorumStatusOf<'commit'>, messages: QuorumMessages): Record<'bold' | 'why', string> {
-  const { leader, needed, have, voters } = fact;
+export function describeCommit(fact: QuorumStatusOf<'commit'>, messages: QuorumMessages): Record<'bold' | 'why', string> {
+  const { leader, tally } = fact;
+  const { needed, have } = tally.limiting;
+  const voters = fact.voterLists[tally.counts.indexOf(tally.limiting)] ?? [];
   const { index } = fact.entry;
   const missing = needed - have;
   const withState = (...states: readonly DiskState[]) =>
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
-  if (fact.completes === 'no')
-    return { bold: messages.stuckBold(leader), why: messages.faults(fact.faults, true) || messages.tooFewWhy(leader, needed) };
+  if (fact.completes === 'no') return { bold: messages.stuckBold(leader), why: messages.tooFewWhy(leader, needed) };
   const [nextToSync] = withState('ackNext');
   const onDisk = withState('ownDisk', 'counted', 'ackNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
-  const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
+  const isLastMissing = missing === 1 && tally.counts.filter((half) => half.have < half.needed).length < 2;
   if (isLastMissing && nextToSync !== undefined) {
     const acksNote = onDisk > have + 1 ? `${messages.onlyReceivedAcks(leader, onDisk, index)} ` : '';
     return { bold: messages.nextAck, why: acksNote + messages.nextAckWhy(leader, nextToSync, index, fact.endpoint) };

@@ -75,13 +75,15 @@ function describeFate(
 ): string {
   if (version.wasCommitted) return messages.fateWiped;
   switch (version.fate) {
+    case 'safe':
+      return messages.fateSafe;
     case 'open':
-      return version.isSafe ? messages.fateSafe : messages.fateOpen;
-    case 'lost':
+      return messages.fateOpen;
+    case 'unelectable':
       return messages.fateLost;
-    case 'leads':
-      return version.isSafe ? messages.fateSafe : messages.fateLeads(leader);
-    case 'overwrittenByLeader':
+    case 'onLeader':
+      return messages.fateLeads(leader);
+    case 'notOnLeader':
       return messages.fateOverwrittenByLeader(leader);
     case 'replaced':
       if (version.claims.length > 0) return messages.fateNext;

@@ -1,4 +1,5 @@
 /** The quorum cards for elections: the votes or pre-votes that a candidate still needs, and a split vote. */
+import { formatReason } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { MajorityBars, type VoterAppearance } from './MajorityBars.tsx';
@@ -6,35 +7,34 @@ import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { OFFLINE_STYLES, VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
-  const { candidate, term, isPreVote, needed, have, completes, otherCandidates } = fact;
-  const quorumSize = fact.joint.length > 0 ? undefined : needed;
-  const missing = needed - have;
-  const { headline, diagnoses } = useMessages();
-  let bold = (completes === 'yes' && missing > 0 ? messages.moreVotes : messages.missingVotes)(missing, candidate, isPreVote);
-  const losses = fact.losses && headline.why({ type: 'votesLost', losses: fact.losses });
-  const isSaving = fact.voters.some(({ name, state }) => name === candidate && state === 'writing');
-  const voteWhy = isSaving ? messages.savingVoteWhy : messages.votesWhy;
-  let why = losses ?? (isPreVote ? messages.preVoteWhy(term) : voteWhy);
-  if (completes === 'no') {
-    bold = isPreVote ? messages.tooFewPreVotes(candidate) : messages.cannotWin(candidate, term);
-    const cause =
-      (fact.refused !== undefined && headline.refused(fact.refused)) ||
-      messages.faults(fact.faults, true) ||
-      (fact.newer.length > 0 && messages.newerLogs(fact.newer, candidate));
-    why =
-      [cause || losses, isPreVote && messages.asksAgain].filter(Boolean).join(diagnoses.sentenceSeparator) || messages.cannotWinWhy;
-  } else if (quorumSize === undefined) bold = messages.jointBold;
+  const { candidate, term, isPreVote, completes, obstacle, otherCandidates } = fact;
+  const { needed, have, side } = fact.tally.limiting;
+  const all = useMessages();
+  const quorumSize = side === undefined ? needed : undefined;
+  function conclusion(): string {
+    if (completes === 'no') return isPreVote ? messages.tooFewPreVotes(candidate) : messages.cannotWin(candidate, term);
+    if (side !== undefined) return messages.jointBold;
+    return (completes === 'yes' && have < needed ? messages.moreVotes : messages.missingVotes)(needed - have, candidate, isPreVote);
+  }
+  function rule(): string {
+    if (completes === 'no' && fact.newer.length > 0) return messages.newerLogs(fact.newer, candidate);
+    if (completes === 'no') return isPreVote ? '' : messages.cannotWinWhy;
+    if (isPreVote) return messages.preVoteWhy(term);
+    const isSaving = fact.voterLists.flat().some(({ name, state }) => name === candidate && state === 'writing');
+    return isSaving ? messages.savingVoteWhy : messages.votesWhy;
+  }
+  const sentences = [
+    obstacle ? formatReason(all, obstacle) : rule(),
+    completes === 'no' && isPreVote && messages.asksAgain,
+    otherCandidates.length > 0 && (isPreVote ? messages.otherPreCandidates : messages.otherCandidates)(otherCandidates),
+  ];
   return (
     <QuorumCard
       title={isPreVote ? messages.preVote(candidate, quorumSize) : messages.election(candidate, quorumSize, term)}
-      count={fact}
+      count={{ have, needed, term }}
     >
       <MajorityBars count={fact} term={term} messages={messages} hollow={isPreVote} isElection appearanceOf={ballotAppearance} />
-      <CardText bold={bold}>
-        {why}
-        {otherCandidates.length > 0 &&
-          ` ${isPreVote ? messages.otherPreCandidates(otherCandidates) : messages.otherCandidates(otherCandidates)}`}
-      </CardText>
+      <CardText bold={conclusion()} sentences={sentences} />
     </QuorumCard>
   );
 }
@@ -55,7 +55,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
           appearance: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
-      <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold}>{messages.splitVoteWhy(tally)}</CardText>
+      <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold} sentences={[messages.splitVoteWhy(tally)]} />
     </QuorumCard>
   );
 }

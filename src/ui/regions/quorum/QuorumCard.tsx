@@ -1,7 +1,8 @@
 /** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
-import { Children, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './QuorumCard.module.css';
 
@@ -35,14 +36,28 @@ export function QuorumCard({
   );
 }
 
+interface CardTextProps {
+  readonly bold: string;
+  /** Those that are empty or false are left out. */
+  readonly sentences?: readonly (string | false | undefined)[];
+  readonly children?: ReactNode;
+}
+
 /** A bold conclusion followed by its explanation, with glossary terms linked. */
-export function CardText({ bold, children }: { readonly bold: string; readonly children: ReactNode }) {
+export function CardText({ bold, sentences = [], children }: CardTextProps) {
+  const { sentenceSeparator } = useMessages().diagnoses;
   return (
     <p className={styles.text}>
       <b>
         <GlossaryText>{bold}</GlossaryText>
       </b>{' '}
-      {Children.map(children, (part) => (typeof part === 'string' ? <GlossaryText>{part}</GlossaryText> : part))}
+      <GlossaryText>{sentences.filter(Boolean).join(sentenceSeparator)}</GlossaryText>
+      {children}
     </p>
   );
+}
+
+/** The card gives no advice at a stop without a prompt, because the story decides what happens next. */
+export function useAdvice<T>(advice: readonly T[]): readonly T[] {
+  return useDrawn().prompt ? advice : [];
 }

@@ -21,7 +21,7 @@ import {
   presentOrdinals,
   statedNetworkOf,
   stopLabelOf,
-  voteMarks,
+  voteTallyOf,
 } from '../../../view/index.ts';
 import type { RunAnnotations, Site } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -175,14 +175,14 @@ function describeMember(
   if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
   parts.push(...describeMachine(frame, member.ordinal, messages));
   if (drawn.notes && catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
-  const votes = drawn.votes && health === 'up' ? voteMarks(frame, member) : [];
-  const granted = votes.filter((vote) => vote === 'granted').length;
+  const isCampaigning = health === 'up' && (member.role === 'candidate' || member.role === 'preCandidate');
+  const votes = drawn.votes && isCampaigning ? voteTallyOf(frame, member).limiting : undefined;
   // In a joint configuration, no single number of votes wins.
-  if (votes.length > 0 && frame.config.votersOutgoing.length === 0)
+  if (votes !== undefined && votes.side === undefined)
     parts.push(
-      granted === 0 && member.role === 'candidate'
+      votes.have === 0 && member.role === 'candidate'
         ? messages.savingVote
-        : messages.votes(granted, frame.quorum, member.role === 'preCandidate'),
+        : messages.votes(votes.have, votes.needed, member.role === 'preCandidate'),
     );
   if (drawn.values && health === 'up' && followedKey !== '')
     parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));

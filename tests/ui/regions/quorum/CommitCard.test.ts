@@ -5,21 +5,20 @@ import { describeCommit } from '../../../../src/ui/regions/quorum/CommitCard.tsx
 import type { DiskState, QuorumStatusData } from '../../../../src/view/index.ts';
 
 function cardText(have: number, states: readonly DiskState[], more: Partial<Extract<QuorumStatusData, { type: 'commit' }>> = {}) {
+  const limiting = { have, needed: 3, voters: states.length, side: undefined };
   const fact: Extract<QuorumStatusData, { type: 'commit' }> = {
     type: 'commit',
     leader: 'n1',
     term: 2,
     entry: { index: 11, term: 2, kind: 'put', key: 'color', value: 'green', call: 1 },
-    needed: 3,
-    have,
-    voters: states.map((state, at) => ({ member: at + 1, name: `n${at + 1}`, state })),
+    tally: { members: [], counts: [limiting], limiting, isMet: false },
+    voterLists: [states.map((state, at) => ({ member: at + 1, name: `n${at + 1}`, state }))],
     learners: [],
-    joint: [],
     olderEntries: 0,
     endpoint: 'n1',
     completes: 'yes',
     claims: [],
-    faults: [],
+    obstacle: undefined,
     ...more,
   };
   const { bold, why } = describeCommit(fact, ENGLISH.quorum);

@@ -4,7 +4,7 @@ import {
   entryHolders,
   entryText,
   type Frame,
-  finalFateOf,
+  fateAt,
   highestTerm,
   type LogPosition,
   revisionOfEntry,
@@ -25,10 +25,10 @@ export interface EntryStatus {
 export function entryStatus(frame: Frame, { term, index }: LogPosition): EntryStatus {
   const holders = entryHolders(frame, term, index);
   const has = (type: EntryHolder['holding']['type']) => holders.some(({ holding }) => holding.type === type);
-  const fate = has('snapshot') ? 'committed' : finalFateOf(frame, term, index);
+  const fate = has('snapshot') ? 'committed' : fateAt(frame, { term, index });
   function state(): EntryStatus['state'] {
     if (fate === 'committed') return fate;
-    if (has('log')) return fate === 'lost' ? 'doomed' : 'uncommitted';
+    if (has('log')) return fate === 'doomed' ? fate : 'uncommitted';
     return has('other') ? 'overwritten' : 'gone';
   }
   const isApplied = fate === 'committed' && frame.members.some(({ appliedIndex }) => appliedIndex >= index);

@@ -3,19 +3,20 @@
  * answer lasts until a fault or a repair.
  */
 
+import { claimNoElection, type WithClaims } from '../availability/claim.ts';
+import { isQuorum } from '../availability/groups.ts';
+import { configOf, longestTimeout } from '../availability/members.ts';
+import { latencyOf } from '../availability/messages.ts';
+import { type Model, modelOf } from '../availability/model.ts';
+import { mayCampaign, reachesUnlessBlocked } from '../availability/reach.ts';
+import { guarantees } from '../availability/switches.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog } from '../frame/lookup.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
-import { claimNoElection, type WithClaims } from './claim.ts';
-import { isQuorum } from './groups.ts';
-import { configOf, longestTimeout } from './members.ts';
-import { latencyOf } from './messages.ts';
-import { type Model, modelOf } from './model.ts';
-import { mayCampaign, reachesUnlessBlocked } from './reach.ts';
+import { leadersAmong } from './leader.ts';
 import { runningMembers, voterShortageOf } from './shortage.ts';
-import { guarantees } from './switches.ts';
 
 type ElectionFact =
   | ({ readonly type: 'tooFew' } & VoterShortage)
@@ -50,7 +51,7 @@ function findFact(model: Model): ElectionFact | undefined {
   const running = runningMembers(frame);
   const peersOf = (member: MemberFrame) => running.filter((other) => reachesUnlessBlocked(frame, member, other));
   const reachesQuorum = (member: MemberFrame, config = configOf(model, member)) => isQuorum(config, peersOf(member));
-  if (running.some((member) => member.role === 'leader' && reachesQuorum(member))) return undefined;
+  if (leadersAmong(running).some((leader) => reachesQuorum(leader))) return undefined;
   const voters = running.filter((member) => mayCampaign(frame, member));
   const connected = voters.filter((voter) => reachesQuorum(voter));
   const [fastest] = connected

@@ -2,11 +2,11 @@
 
 import { memberName, unreachable } from '../../base/index.ts';
 import { guarantees, modelOf, statusOf } from '../availability/index.ts';
+import { fateOfCall } from '../facts/fate.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
-import { callFateOf, cannotBeCommitted } from './entryFate.ts';
 
 /** A request has no state while it is on its way, or if its member serves it without Raft. With `isWithheld` it is never `lost`. */
 export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false): RequestState | undefined {
@@ -16,7 +16,13 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
   if (endpoint === undefined || isCutOff) return { type: 'notConnected', isCutOff };
   const { name: member, appliedIndex: applied } = endpoint;
   // Once the call has ended, its result reports the loss, and this state says where the write had stopped.
-  if (!isWithheld && phase.type === 'appended' && call.state === 'open' && !hasStopped(endpoint) && cannotBeCommitted(frame, call))
+  if (
+    !isWithheld &&
+    phase.type === 'appended' &&
+    call.state === 'open' &&
+    !hasStopped(endpoint) &&
+    fateOfCall(frame, call) === 'doomed'
+  )
     return { type: 'lost', member, leader: memberName(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
   if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };
@@ -47,7 +53,7 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
       return { type: 'forwarded', member: memberName(phase.from), to: memberName(phase.to), status };
     }
     case 'appended':
-      if (callFateOf(frame, call) !== 'committed')
+      if (fateOfCall(frame, call) !== 'committed')
         return {
           type: guarantees({ frame }, 'olderEntries') ? 'appended' : 'uncommitted',
           member,
@@ -83,8 +89,8 @@ export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 
 export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   if (call.index > 0) {
-    if (cannotBeCommitted(frame, call)) return 'lost';
-    return callFateOf(frame, call) === 'committed' ? 'committed' : 'open';
+    const fate = fateOfCall(frame, call);
+    return fate === 'doomed' ? 'lost' : fate;
   }
   const endpoint = frame.members[call.member - 1];
   if (endpoint === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';

@@ -2,20 +2,21 @@
  * Finds why no member reaches a majority. The list of changes, the headline, the quorum card, the hints and Why? all use this
  * answer.
  */
-import type { VoterShortage } from '../frame/changeTypes.ts';
-import { memoize } from '../frame/discreteState.ts';
-import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
+
 import {
   absentMembers,
   countVoters,
   isHeardByQuorum,
-  leaderWithQuorum,
   mayCampaign,
   ownConfig,
   reachesUnlessBlocked,
-  type VoterCount,
-} from './reach.ts';
+} from '../availability/reach.ts';
+import type { VoterShortage } from '../frame/changeTypes.ts';
+import { memoize } from '../frame/discreteState.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
+import type { VoterCount } from '../frame/quorum.ts';
+import { leaderWithQuorum } from './leader.ts';
 
 /**
  * Returns undefined if some member reaches a majority. Otherwise the cause is the first of these that costs the majority: stopped

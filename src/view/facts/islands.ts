@@ -1,8 +1,9 @@
 /** Computes islands, the connected components of the running members, and whether each has a quorum. They depend on cuts alone. */
+
 import { connectedComponents, isLinked } from '../../sim/index.ts';
-import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
-import { quorumHalves } from './membership.ts';
-import { hasQuorum } from './quorum.ts';
+import type { ConfigFrame, Frame, Island, MemberFrame } from '../frame/frame.ts';
+import { tallyOf } from '../frame/quorum.ts';
+import { leadersAmong } from './leader.ts';
 
 /**
  * The islands in order of their lowest ordinal.
@@ -17,25 +18,26 @@ export function islandsOf(members: readonly MemberFrame[], cut: readonly boolean
     const current = inside.filter(({ former }) => former === undefined);
     const applied = (current.length > 0 ? current : inside).flatMap(({ config }) => config ?? []);
     const config = applied.sort((a, b) => b.index - a.index)[0] ?? latest;
-    const voters = part.filter((ordinal) => config.voters.includes(ordinal) || config.votersOutgoing.includes(ordinal));
-    const reachedBy = ({ ordinal }: MemberFrame) => voters.filter((voter) => voter === ordinal || isLinked(cut, ordinal, voter));
-    const leaders = inside.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
-    const { needed, reached } = quorumHalves({ config })
-      .map((half) => ({
-        needed: half.needed,
-        reached: Math.max(...inside.map((member) => reachedBy(member).filter((voter) => half.voters.includes(voter)).length)),
-      }))
-      .reduce((limiting, half) => (half.needed - half.reached >= limiting.needed - limiting.reached ? half : limiting));
+    const talliesOf = (some: readonly MemberFrame[]) =>
+      some.map(({ ordinal }) =>
+        tallyOf(
+          config,
+          part.filter((other) => other === ordinal || isLinked(cut, ordinal, other)),
+        ),
+      );
+    const [best] = talliesOf(inside).sort(({ limiting: a }, { limiting: b }) => a.needed - a.have - (b.needed - b.have));
+    const [leader] = leadersAmong(inside);
+    const mayLead = inside.filter(
+      ({ ordinal, role }) => role === 'leader' || [...config.voters, ...config.votersOutgoing].includes(ordinal),
+    );
     return {
       label: String.fromCharCode(65 + i),
       members: part,
-      needed,
-      reached,
+      needed: best?.limiting.needed ?? 0,
+      reached: best?.limiting.have ?? 0,
       // A chain of links connects an island, but a leader must reach a quorum directly.
-      hasQuorum: inside.some(
-        (member) => (voters.includes(member.ordinal) || leaders.includes(member)) && hasQuorum(config, reachedBy(member)),
-      ),
-      leader: leaders[0]?.ordinal ?? 0,
+      hasQuorum: talliesOf(mayLead).some(({ isMet }) => isMet),
+      leader: leader?.ordinal ?? 0,
     };
   });
 }

@@ -1,4 +1,5 @@
-/** Names faults: those in the way of what the headline describes, or all of them where the outcome is uncertain. */
+/** Names faults: those in the way of an operation, or all of them where the outcome is uncertain. */
+
 import {
   type Answer,
   canAnyCommit,
@@ -15,23 +16,36 @@ import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { isInFaultySync, syncTimeOf } from '../frame/machineSelectors.ts';
-import { canDecide } from '../frame/membership.ts';
-import type { Rationale } from './explanation.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+
+export type FaultReason =
+  /**
+   * These members are waiting for their disks. Together with the faults in `others`, that blocks a quorum. `syncTime` is Infinity
+   * for a stalled disk, and undefined if the members' fsync times differ.
+   */
+  | {
+      readonly type: 'waitsForSync';
+      readonly members: readonly string[];
+      readonly syncTime: number | undefined;
+      readonly others: readonly ActionDescription[];
+    }
+  /** With `isBlocking`, these faults stop what was asked about. Otherwise they are all active faults, and nothing is predicted. */
+  | { readonly type: 'faults'; readonly faults: readonly ActionDescription[]; readonly isBlocking: boolean };
 
 /** Names the active faults, beginning with those that are in the way of `question`. */
-export function explainActiveFaults(frame: Frame, question: (model: Model) => Answer = isAvailable): Rationale | undefined {
+export function explainActiveFaults(frame: Frame, question: (model: Model) => Answer = isAvailable): FaultReason | undefined {
   const faults = memberFaultsOf(modelOf(frame), question);
   return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
 }
 
 /** Names only the active faults that involve one member. */
-export function explainFaultsOf(frame: Frame, ordinal: number): Rationale | undefined {
+export function explainFaultsOf(frame: Frame, ordinal: number): FaultReason | undefined {
   const faults = memberFaultsOf(modelOf(frame), isAvailable).filter(({ members }) => members.includes(ordinal));
   return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
 }
 
 /** Names the message or disk faults that rule something out, if there are any. */
-export function explainObstacle(frame: Frame, isPossible: (model: Model) => boolean): Rationale | undefined {
+export function explainObstacle(frame: Frame, isPossible: (model: Model) => boolean): FaultReason | undefined {
   const faults = obstaclesTo(modelOf(frame), isPossible);
   if (faults.length === 0) return undefined;
   const syncing = faults.flatMap(({ is, members }) =>
@@ -41,14 +55,22 @@ export function explainObstacle(frame: Frame, isPossible: (model: Model) => bool
 }
 
 /** The members `syncing` are missing from a quorum. If the rest would be one, other faults share the blame. */
-export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame[]): Rationale | undefined {
+export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame[]): FaultReason | undefined {
   if (syncing.length === 0) return undefined;
   const rest = frame.members.filter((member) => member.hasStarted && !syncing.includes(member)).map(({ ordinal }) => ordinal);
   const isOther = ({ is, members: [member = 0] }: ActionDescription) => !is.startsWith('disk') || rest.includes(member);
-  return waitsForSync(frame, syncing, canDecide(frame, rest) ? memberFaultsOf(modelOf(frame), canAnyCommit).filter(isOther) : []);
+  return waitsForSync(
+    frame,
+    syncing,
+    hasQuorum(frame.config, rest) ? memberFaultsOf(modelOf(frame), canAnyCommit).filter(isOther) : [],
+  );
 }
 
-export function waitsForSync(frame: Frame, members: readonly MemberFrame[], others: readonly ActionDescription[] = []): Rationale {
+export function waitsForSync(
+  frame: Frame,
+  members: readonly MemberFrame[],
+  others: readonly ActionDescription[] = [],
+): FaultReason {
   const [syncTime, ...differing] = new Set(members.map(({ ordinal }) => syncTimeOf(frame, ordinal)));
   return { type: 'waitsForSync', members: namesOf(members), syncTime: differing.length === 0 ? syncTime : undefined, others };
 }
@@ -57,12 +79,18 @@ export function waitsForSync(frame: Frame, members: readonly MemberFrame[], othe
  * Names the fault that keeps a leader from committing the entry at `index`, or a new entry if `index` is omitted. Returns undefined
  * if the leader is only waiting for messages.
  */
-export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): Rationale | undefined {
+export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): FaultReason | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members.filter((member) => isActive(frame, member) && !syncing.includes(member));
-  if (syncing.length > 0 && !canDecide(frame, ordinalsOf(others))) return explainSyncingVoters(frame, syncing);
+  if (syncing.length > 0 && !hasQuorum(frame.config, ordinalsOf(others))) return explainSyncingVoters(frame, syncing);
   return explainObstacle(
     frame,
     (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',
   );
+}
+
+/** Names those of the members that wait for an fsync on a faulty disk. */
+export function explainSyncing(frame: Frame, members: readonly (MemberFrame | undefined)[]): FaultReason | undefined {
+  const syncing = frame.members.filter((member) => members.includes(member) && isInFaultySync(frame, member));
+  return syncing.length === 0 ? undefined : waitsForSync(frame, syncing);
 }

@@ -2,24 +2,32 @@
  * Finds the fact that keeps a member from serving requests, if one fact does. Partial loss and single message types are named as
  * faults instead.
  */
+
 import { memberName } from '../../base/index.ts';
-import {
-  canCommit,
-  configOf,
-  hasCut,
-  hears,
-  type Model,
-  memberShortageOf,
-  modelOf,
-  quorumObstacleOf,
-  reaches,
-  reachesQuorum,
-} from '../availability/index.ts';
+import { canCommit, configOf, hasCut, hears, type Model, modelOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { quorumObstacleOf } from '../facts/electionObstacle.ts';
+import { activeLeaders } from '../facts/leader.ts';
+import { memberShortageOf } from '../facts/shortage.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
-import type { Obstacle, UnreachableVoters } from './types.ts';
+import type { ElectionObstacle } from './electionObstacle.ts';
+import type { MemberShortage } from './shortage.ts';
+
+/** A fact that keeps the member from serving requests. */
+export type Obstacle =
+  | { readonly type: 'removed' | 'learner' | 'stopped' | 'paused' }
+  /** It is blocked in fsync, or the leader or the voters that it needs are. */
+  | { readonly type: 'fsync'; readonly blocked: readonly string[] }
+  /** The leader can commit, but no message gets to it (`to`), or only none from it (`from`). */
+  | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
+  /** The whole cluster lacks a leader that reaches a quorum. `isChange`: the request is a membership change. */
+  | { readonly type: 'election'; readonly cause: ElectionObstacle; readonly isChange: boolean }
+  | ({ readonly type: 'quorum' } & MemberShortage);
+
+/** The voters that a member cannot reach, because they are not running or a link is cut. */
+export type UnreachableVoters = Readonly<Record<'stopped' | 'cut', readonly string[]>>;
 
 export function obstacleOf(
   model: Model,
@@ -34,7 +42,7 @@ export function obstacleOf(
   if (configOf(model, member).learners.includes(member.ordinal)) return { type: 'learner' };
   const blocked = frame.members.filter((other) => isBlocked(frame, other)).map(({ name }) => name);
   if (blocked.includes(member.name)) return { type: 'fsync', blocked: [member.name] };
-  const leader = frame.members.find((other) => other.role === 'leader' && canCommit(model, other) === 'yes');
+  const leader = activeLeaders(frame).find((other) => canCommit(model, other) === 'yes');
   // A request that an earlier leader has handled did not fail for want of the current one.
   const handler = request !== undefined && 'leader' in request ? request.leader : leader?.name;
   if (leader !== undefined && handler === leader.name && !reaches(frame, member, leader))

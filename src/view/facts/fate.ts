@@ -1,0 +1,133 @@
+/** Decides whether an entry is committed, can still be, or can never be. Raft §5.3, §5.4. */
+import type { LogPosition } from '../../sim/index.ts';
+import { guarantees } from '../availability/index.ts';
+import { entryText, entryTextOn } from '../frame/entryTexts.ts';
+import type { CallFrame, Flight, Frame, MemberFrame } from '../frame/frame.ts';
+import { hasNewerLog, logEnd, logTerm, ordinalsOf } from '../frame/lookup.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+import { textsOn } from '../frame/tablesAt.ts';
+import { latestLeaderWithQuorum } from './leader.ts';
+
+/** A `doomed` entry can never be committed. An `open` one may be, or the page cannot tell. */
+export type EntryFate = 'committed' | 'doomed' | 'open';
+
+/** An entry, with the call that proposed it if that is known. */
+type Entry = LogPosition & { readonly call?: number };
+
+/** Term of the committed entry at `index`; 0 if it is not committed yet, or was compacted before the trace reported it. */
+export function committedTerm(frame: Pick<Frame, 'committed'>, index: number): number {
+  return logTerm(frame.committed, index);
+}
+
+/**
+ * Judges by the committed log alone. Once a newer term has committed an entry, no later entry of an older term can be committed,
+ * because terms never decrease along a log. Raft §5.4.3.
+ */
+export function fateByCommittedLog(frame: Pick<Frame, 'committed' | 'unsafe'>, { term, index }: LogPosition): EntryFate {
+  const committed = committedTerm(frame, index);
+  if (committed !== 0 && committed === term) return 'committed';
+  const last = logEnd(frame.committed);
+  const isSuperseded = committed !== 0 || (index > last && committedTerm(frame, last) > term);
+  return isSuperseded && guarantees({ frame }, 'safety') ? 'doomed' : 'open';
+}
+
+/**
+ * After a forced new cluster or a wipe, a term and an index may stand for several entries. `member` or the entry's `call` says
+ * which one is meant.
+ */
+export function fateOf(frame: Frame, entry: Entry, member?: MemberFrame): EntryFate {
+  const { term, index, call } = entry;
+  // A cluster that was replaced has its own committed log.
+  if (member?.former !== undefined) return index <= member.commitIndex && holds(member, entry) ? 'committed' : 'open';
+  const clusterText = () => entryText(frame.texts, term, index);
+  if (member?.lost !== undefined && holds(member, entry)) {
+    if (committedTerm(frame, index) === 0) return 'open';
+    const isSame = entryTextOn(textsOn(frame, member), term, index, member.ordinal) === clusterText();
+    return isSame && committedTerm(frame, index) === term ? 'committed' : 'doomed';
+  }
+  const isReused = index > (frame.newCluster?.index ?? index) || frame.losses?.some(({ from }) => index >= from);
+  return isReused && call !== undefined && clusterText()?.call !== call ? 'open' : fateByCommittedLog(frame, entry);
+}
+
+/** The fate of the entry that a member holds at `index`. */
+export function fateOn(frame: Frame, member: MemberFrame, index: number): EntryFate {
+  return fateOf(frame, { term: logTerm(member.log, index), index }, member);
+}
+
+/**
+ * The fate of an entry that is known only by its position. If members of several clusters hold one, the latest cluster's is meant.
+ */
+export function fateAt(frame: Frame, position: LogPosition): EntryFate {
+  const holders = frame.members.filter((member) => holds(member, position));
+  return fateOf(frame, position, holders.find(({ former, lost }) => former === undefined && lost === undefined) ?? holders[0]);
+}
+
+/** The fate of a call's entry, which is also doomed once no copy of it is left. A call without an entry is `open`. */
+export function fateOfCall(frame: Frame, { id, member, term, index }: CallFrame): EntryFate {
+  if (index === 0) return 'open';
+  const endpoint = frame.members[member - 1];
+  const entry = { term, index, call: id };
+  const fate = fateOf(frame, entry, endpoint);
+  if (fate !== 'open' || endpoint?.former !== undefined || !guarantees({ frame }, 'safety')) return fate;
+  return !frame.members.some((each) => holds(each, entry)) && outlookOf(frame, entry) === 'unelectable' ? 'doomed' : 'open';
+}
+
+/** What decides an entry of the latest cluster. */
+export type EntryOutlook =
+  | 'committed'
+  /** Another entry is committed at its index. */
+  | 'replaced'
+  /** Every member that can be elected has it. */
+  | 'safe'
+  /** The leader that can commit has it, or lacks it. */
+  | 'onLeader'
+  | 'notOnLeader'
+  /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
+  | 'unelectable'
+  /** The next leader decides. */
+  | 'open';
+
+export function outlookOf(frame: Frame, entry: LogPosition): EntryOutlook {
+  const committed = committedTerm(frame, entry.index);
+  if (committed !== 0) return committed === entry.term ? 'committed' : 'replaced';
+  const leader = latestLeaderWithQuorum(frame);
+  if (leader !== undefined && !holds(leader, entry)) return 'notOnLeader';
+  const isHeld = leader !== undefined || frame.members.some((member) => holds(member, entry) && canStillWin(frame, member));
+  if (!isHeld && !frame.flights.some((flight) => mayCarry(flight, entry))) return 'unelectable';
+  if (guarantees({ frame }, 'safety') && isOnEveryElectable(frame, entry)) return 'safe';
+  return leader === undefined ? 'open' : 'onLeader';
+}
+
+export function holds({ log }: MemberFrame, { term, index }: LogPosition): boolean {
+  return logTerm(log, index) === term;
+}
+
+/** A holder counts as lacking the entry until it is on its disk, because a crash would lose it. Raft §5.4.1. */
+function isOnEveryElectable(frame: Frame, entry: LogPosition): boolean {
+  const { term, index } = entry;
+  return frame.members.every((member) => {
+    if (index < member.firstIndex || holds(member, entry))
+      return member.durableIndex >= index || !canStillWin(frame, member, member.durableIndex);
+    const isLaterLeader = member.role === 'leader' && member.term > term;
+    return !isLaterLeader && !canStillWin(frame, member) && !canStillWin(frame, member, member.durableIndex);
+  });
+}
+
+/** Whether an append in flight may carry the entry. Its sender may have stopped, but its recipient could still be elected. */
+function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, { term, index }: LogPosition): boolean {
+  return kind === 'append' && lostAt === undefined && sent >= term && last - count < index && index <= last;
+}
+
+/**
+ * Whether a quorum would vote for it, judging by the logs. The voters' unsynced entries are ignored, because a crash can lose them.
+ * Without Raft's safety, the logs rule out no voter.
+ *
+ * @param end last index of the member's log
+ */
+function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)): boolean {
+  if (!member.isVoter) return false;
+  if (!guarantees({ frame }, 'safety')) return true;
+  const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex, end));
+  return hasQuorum(frame.config, ordinalsOf(voters));
+}
