@@ -13,6 +13,7 @@ import { linkKey, type MemberConditions } from './fold/faults/conditions.ts';
 import { describeFault, foldFault } from './fold/faults/table.ts';
 import { stoppedState } from './fold/members.ts';
 import { createFold } from './fold/state.ts';
+import type { ActionChange } from './frame/changeTypes.ts';
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { clockRateOf } from './frame/machineSelectors.ts';
 import { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
@@ -38,7 +39,9 @@ export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
   const fold = { ...createFold(frame.members.length), faults: frame.faults, walls: frame.walls, calls };
   let { members, flights } = frame;
   let model = modelOf(frame);
+  const pending: ActionChange[] = [];
   for (const fault of faults) {
+    pending.push({ type: 'action', action: describeFault(fault, fold.faults.rules), sources: [fault] });
     foldFault(fold, fault, time);
     model = modelAfter(model, [fault]);
     members = members.map((member, i) => withTimer(memberUnder(member, model.members[i], time), fault, frame));
@@ -61,7 +64,6 @@ export function frameAfter(frame: Frame, actions: readonly Action[]): Frame {
     islands: islandsOf(members, cut, frame.config),
     lastFault: { at: time, description: describeFault(last) },
   };
-  const pending = faults.map((fault) => ({ type: 'action', action: describeFault(fault), sources: [fault] }) as const);
   const { facts, changes } = compareCluster(frame.clusterFacts, after, pending);
   return { ...after, clusterFacts: facts, changeList: withChanges(frame.changeList, changes, time, frame.timing) };
 }

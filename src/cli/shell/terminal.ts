@@ -147,9 +147,10 @@ export class Terminal {
     // No other console could resume it.
     if (faults.some(({ type }) => type === 'pauseClient'))
       return { output: 'fault: this is the only console; pause a background job with kill -STOP %1\n', exit: 1 };
+    const { rules } = kernel.messageFaults;
     for (const fault of faults) actInline(this.#run, fault);
     const count = kernel.journal.length;
-    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault)).done}\n`);
+    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault, rules)).done}\n`);
     return { output: output + done.join(''), exit, isPending: () => faults.length > 0 && kernel.done < count };
   }
 

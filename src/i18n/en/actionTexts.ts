@@ -4,7 +4,7 @@ import type { ActionDescription } from '../../view/index.ts';
 import type { NamePlace, Names } from './clientName.ts';
 
 /** An `ActionDescription` with the members' names. `name` is the first name; '' if there is none. */
-export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant' | 'links'> {
+export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant' | 'links' | 'ended'> {
   readonly names: readonly string[];
   readonly name: string;
   /** `n1–n2`; '' unless there are exactly two members. */

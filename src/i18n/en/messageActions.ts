@@ -32,6 +32,15 @@ function random(word: string, noun: string, active: (amount: string) => string):
   };
 }
 
+function describeRelease(subject: ActionSubject): string {
+  const { ended, text } = subject;
+  if (ended === undefined) return `Stopped dropping or holding ${text || 'messages'} ${describeLinks(subject)}`;
+  const phrase = (verb: string, types: readonly string[]) =>
+    types.length === 0 ? [] : `${verb} ${types.length > 1 ? 'messages' : types[0]}`;
+  const phrases = [phrase('dropping', ended.dropped), phrase('holding', ended.held)].flat();
+  return phrases.length === 0 ? 'Found no drop or hold fault to end' : `Stopped ${list(phrases)} ${describeLinks(subject)}`;
+}
+
 export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = {
   dropMessage: single('drop', 'Dropped'),
   delayMessage: single('delay', 'Delayed'),
@@ -53,7 +62,7 @@ export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = 
   },
   release: {
     label: ({ text }) => (text === '' ? ['release'] : [`release ${text}`, 'release']),
-    done: (subject) => `Released ${subject.text || 'messages'} ${describeLinks(subject)}`,
+    done: describeRelease,
     branchWithout: ({ text }) => `${text || 'messages'} not released`,
   },
   loss: random('loss', 'message loss', (share) => `Losing ${share} of the messages`),

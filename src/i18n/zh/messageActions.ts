@@ -31,6 +31,16 @@ function random(noun: string, active: (amount: string) => string): ActionTexts {
   };
 }
 
+function describeRelease(subject: ActionSubject): string {
+  const { ended, text } = subject;
+  const links = on(subject).trim();
+  if (ended === undefined) return `${links}不再丢弃或扣留${text === '' ? '消息' : ` ${text}`}`;
+  const phrase = (verb: string, types: readonly string[]) =>
+    types.length === 0 ? [] : `不再${verb}${types.length > 1 ? '消息' : ` ${types[0]}`}`;
+  const phrases = [phrase('丢弃', ended.dropped), phrase('扣留', ended.held)].flat();
+  return phrases.length === 0 ? '没有可解除的丢弃或扣留故障' : links + phrases.join('，也');
+}
+
 export const messageActions: typeof english = {
   dropMessage: single('丢弃'),
   delayMessage: single('延迟'),
@@ -52,7 +62,7 @@ export const messageActions: typeof english = {
   },
   release: {
     label: ({ text }) => (text === '' ? ['放行'] : [`放行 ${text}`, '放行']),
-    done: (subject) => `已放行${on(subject)}的${subject.text === '' ? '消息' : ` ${subject.text}`}`,
+    done: describeRelease,
     branchWithout: ({ text }) => (text === '' ? '未放行消息' : `未放行 ${text}`),
   },
   loss: random('丢包', (share) => `随机丢弃 ${share} 的消息`),

@@ -47,6 +47,13 @@ export function beforeRow(fold: Fold, row: Row, context: FoldContext): void {
   const state = fold.changeState;
   const member = fold.members[row.a - 1];
   switch (row.kind) {
+    case ROW_KIND.action: {
+      const action = context.actions.get(row.ref);
+      if (action === undefined || !isFault(action)) break;
+      state.actions = [...state.actions, { type: 'action', action: describeFault(action, fold.faults.rules), sources: [action] }];
+      state.mayClusterDiffer = true;
+      break;
+    }
     case ROW_KIND.role: {
       const isElection = RoleRow.code(row) >= ROLE_CODE.StateCandidate || member?.role === 'leader' || member?.role === 'candidate';
       const isBack = state.cluster.members[row.a - 1]?.presence === 'returning' && RoleRow.leader(row) > 0;
@@ -90,10 +97,6 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
       if (action?.type === 'call') beginCommandCall(fold, action, row.time);
       if (action?.type === 'timeoutFirst') stageCampaigns(fold, [action.member]);
       if (action?.type === 'electionTimeout') stageCampaigns(fold, action.members);
-      if (action !== undefined && isFault(action)) {
-        state.actions = [...state.actions, { type: 'action', action: describeFault(action), sources: [action] }];
-        state.mayClusterDiffer = true;
-      }
       isMarked = true;
       break;
     }

@@ -60,6 +60,8 @@ export interface ActionDescription {
   readonly links?: Links | 'all';
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
+  /** The message types whose dropping and holding a release ends. Omitted where the active rules are unknown. */
+  readonly ended?: Readonly<Record<'dropped' | 'held', readonly string[]>>;
   /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.
    * `inbound`, `outbound`: only to, or only from, its member. `split`: a heal that removes a wall. `reset`: the usual latency.
    * `all`: every link, or every link among its members. `each`: the same fault for each of its members. */

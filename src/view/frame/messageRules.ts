@@ -1,5 +1,14 @@
 /** Describes the message rules that are in effect. */
-import { hasLink, type Links, linksAmong, MAX_MEMBERS, type MessageFault, type MessageRule } from '../../sim/index.ts';
+import {
+  endsRule,
+  hasLink,
+  type Links,
+  linksAmong,
+  MAX_MEMBERS,
+  type MessageFault,
+  type MessageRepair,
+  type MessageRule,
+} from '../../sim/index.ts';
 import type { ActionDescription } from './faultTypes.ts';
 
 const PEER_COUNT = MAX_MEMBERS - 1;
@@ -14,6 +23,14 @@ export function describeMessageFault(fault: MessageFault): ActionDescription {
   if ('percent' in fault) return { is: fault.type, ...scope, text: fault.percent === 0 ? '' : `${fault.percent}%` };
   if (fault.type === 'reorder') return { is: 'reorder', ...scope, text: fault.delay === 0 ? '' : `${fault.delay / 1_000}\u00a0ms` };
   return { is: fault.type, ...scope, text: fault.message ?? '' };
+}
+
+export function typesEndedBy(release: MessageRepair, rules: readonly MessageRule[]): NonNullable<ActionDescription['ended']> {
+  const ended = rules.filter((rule) => endsRule(release, rule) && rule.links.some((link) => hasLink(release.links, ...link)));
+  const typesOf = (isHeld: boolean) => [
+    ...new Set(ended.flatMap((rule) => ('message' in rule && (rule.type === 'hold') === isHeld ? rule.message : []))),
+  ];
+  return { dropped: typesOf(false), held: typesOf(true) };
 }
 
 /** Describes a rule that is in effect among these members. */

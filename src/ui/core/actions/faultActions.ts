@@ -123,7 +123,10 @@ export function inverseOf(faults: readonly Fault[], before: Frame): readonly Fau
 export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolStore): FaultActions {
   const injector: Injector = {
     ...dispatcher,
-    toastOf: (fault) => (messages) => formatAction(messages, describeFault(fault)).done,
+    toastOf(fault) {
+      const description = describeFault(fault, dispatcher.run().drawnFrame().faults.rules);
+      return (messages) => formatAction(messages, description).done;
+    },
     inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
       const inverse = inverseOf(faults, dispatcher.run().drawnFrame());
       dispatcher.dispatch(text, faults, inverse, caveat, hint);

@@ -71,7 +71,8 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
         return `${messages.console.alreadyStopped(memberName(fault.member))}\n`;
       if (fault.type === 'restart' && running.includes(fault.member))
         return `${messages.console.alreadyRunning(memberName(fault.member))}\n`;
-      const description = withNamedLinks(describeFault(fault), 'links' in fault ? fault.links : [], presentOrdinals(frame));
+      const described = describeFault(fault, frame.faults.rules);
+      const description = withNamedLinks(described, 'links' in fault ? fault.links : [], presentOrdinals(frame));
       return `${formatAction(messages, description).done}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.

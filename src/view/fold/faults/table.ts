@@ -3,9 +3,10 @@
  * entries. The trace has no rows for pauses, latencies and walls, so they are folded from the journal.
  */
 
-import { type Action, callLabel, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
+import { type Action, callLabel, type Fault, type FaultOf, isFault, type MessageRule } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
+import { typesEndedBy } from '../../frame/messageRules.ts';
 import type { Fold } from '../state.ts';
 import { CLIENT_VIEWS } from './clients.ts';
 import type { Conditions } from './conditions.ts';
@@ -31,8 +32,10 @@ function viewOf<Type extends Fault['type']>({ type }: { readonly type: Type }): 
   return FAULT_VIEWS[type];
 }
 
-export function describeFault(fault: Fault): ActionDescription {
-  return { text: '', ...viewOf(fault).describe(fault) };
+/** @param rules the message rules before the fault, so that a release can name those that it ends */
+export function describeFault(fault: Fault, rules?: readonly MessageRule[]): ActionDescription {
+  const ended = rules && fault.type === 'release' && { ended: typesEndedBy(fault, rules) };
+  return { text: '', ...viewOf(fault).describe(fault), ...ended };
 }
 
 /** Undefined for an action that is not shown: a cancellation, or a call without a label. */
