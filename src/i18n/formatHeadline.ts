@@ -56,11 +56,7 @@ function formatDuration({ headline }: Messages, activity: ClusterActivity | unde
 export function formatReason(messages: Messages, why: Rationale, isSimple = false): string {
   if (why.type === 'condition') return formatActivity(messages, why.condition, { isSimple });
   if (why.type === 'network')
-    return join(
-      messages,
-      formatNetwork(messages, why.shape).details,
-      why.effect && formatActivity(messages, why.effect, { isSimple }),
-    );
+    return why.effect ? formatActivity(messages, why.effect, { isSimple }) : formatNetwork(messages, why.shape).details;
   if (why.type !== 'result') return messages.headline.why(why, isSimple);
   const [, , detail] = messages.results.describe(why.result, resultNames(messages));
   const request = why.request && messages.diagnoses.request(why.request, true, isSimple);

@@ -14,7 +14,7 @@ const MAX_STATED_LENGTH = 36;
 export const nameLinks = (links: Links): string => groupLinks(links, memberName).join('; ');
 const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
 
-/** `statement` is one sentence. `details` names the groups and the remaining cuts, and may be empty. */
+/** `statement` is one sentence. `details` names the groups and the remaining cuts in sentences, and may be empty. */
 export function formatNetwork(messages: Messages, shape: NetworkShape): { readonly statement: string; readonly details: string } {
   const sentence = (clause: string): string => messages.headline.sentence(capitalized(clause));
   return {
@@ -42,10 +42,10 @@ export function networkClause({ network }: Messages, shape: NetworkShape, isPast
 
 function detailClauses({ network }: Messages, shape: NetworkShape): readonly string[] {
   const { type, otherCuts } = shape;
-  if (type === 'links') return fitsStatement(otherCuts) ? [] : [nameLinks(otherCuts)];
-  const groups = groupsIn(shape).map((group) => network.group(group.map(memberName)));
-  const outline = type === 'oneWay' ? network.oneDirection : groups.join(' · ');
-  return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts))];
+  if (type === 'links') return fitsStatement(otherCuts) ? [] : [network.theCutLinks(nameLinks(otherCuts))];
+  const groups = groupsIn(shape).map((group) => group.map(memberName));
+  const outline = type === 'oneWay' ? network.oneDirection : network.groupMembers(groups);
+  return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts), countLinks(otherCuts))];
 }
 
 /** Words what a gesture did, and the shape that resulted unless that is said already or the new cuts are no part of it. */

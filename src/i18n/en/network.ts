@@ -16,9 +16,13 @@ export const network = {
   /** `links` is undefined if they are too many to name. */
   cutLinks: (count: number, links: string | undefined) =>
     count === 1 ? `link ${links} is cut` : `${numberWord(count)} links are cut${links ? `: ${links}` : ''}`,
-  group: (members: Names) => list(members),
+  theCutLinks: (links: string) => `the cut links are ${links}`,
+  groupMembers: ([first = [], ...others]: readonly Names[]) =>
+    others.length === 1
+      ? `one side has ${list(first)}, and the other has ${list(others.flat())}`
+      : `one group has ${list(first)}, ${others.map((group, i) => `${i === others.length - 1 ? 'and the last' : 'another'} has ${list(group)}`).join(', ')}`,
   oneDirection: 'its links are cut in one direction',
-  alsoCut: (links: string) => `also cut: ${links}`,
+  alsoCut: (links: string, count: number) => (count === 1 ? `link ${links} is also cut` : `links ${links} are also cut`),
   moved: (member: string, to: Names) => `Moved ${member} to the side of ${list(to)}`,
   partitioned: (groups: readonly Names[]) =>
     `Partition into ${numberWord(groups.length)} groups: ${groups.map((group) => group.join(', ')).join(' | ')}`,

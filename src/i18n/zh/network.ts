@@ -11,9 +11,13 @@ export const network: typeof english = {
     receive: (member, isPast) => `${member} ${isPast ? '当时' : ''}能收到消息，但其他节点收不到它的消息`,
   },
   cutLinks: (count, links) => (count === 1 ? `链路 ${links} 已切断` : `有 ${count} 条链路被切断${links ? `：${links}` : ''}`),
-  group: list,
+  theCutLinks: (links) => `被切断的链路是 ${links}`,
+  groupMembers: (groups) =>
+    groups.length === 2
+      ? `一侧是 ${groups.map(list).join('，另一侧是 ')}`
+      : groups.map((group) => `${list(group)} ${group.length > 1 ? '在同一个分区' : '单独一个分区'}`).join('，'),
   oneDirection: '它的链路都被单向切断',
-  alsoCut: (links) => `另外切断的链路：${links}`,
+  alsoCut: (links) => `链路 ${links} 也已切断`,
   moved: (member, to) => `已将 ${member} 移到 ${list(to)} 一侧`,
   partitioned: (groups) => `网络分成 ${groups.length} 个分区：${groups.map(list).join(' | ')}`,
   cutAndHealed: (cut, healed) => `已切断 ${cut}，并恢复 ${healed}`,

@@ -1,6 +1,6 @@
 /**
- * Explains cut links in the headline. The large line states the network's shape. The small line names the parts of that shape, and
- * says which members have lost contact with the leader or with a majority.
+ * Explains cut links in the headline. The large line states the network's shape. The small line says which members have lost
+ * contact with the leader or with a majority, or else names the parts of that shape.
  */
 import { quorumLossOf, reachesQuorum } from '../availability/index.ts';
 import { activeLeaders } from '../facts/leader.ts';

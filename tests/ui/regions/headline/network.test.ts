@@ -59,6 +59,33 @@ test.each([
   expect(await pageAfter(script)).toMatchSnapshot();
 });
 
+test.each([
+  ['drop MsgAppResp 1,2>3; release', 'Stopped dropping MsgAppResp on all links', '全部链路上不再丢弃 MsgAppResp'],
+  ['drop next MsgVote 1>2; release 1>2', 'Stopped dropping MsgVote on n1 → n2', 'n1 → n2 上不再丢弃 MsgVote'],
+  ['drop MsgVote 1>2; hold MsgApp 3>1; release MsgApp', 'Stopped holding MsgApp on all links', '全部链路上不再扣留 MsgApp'],
+  [
+    'drop MsgVote 1>2; drop MsgProp 1>3; hold MsgApp 3>1; release',
+    'Stopped dropping messages and holding MsgApp on all links',
+    '全部链路上不再丢弃消息，也不再扣留 MsgApp',
+  ],
+  ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有可解除的丢弃或扣留故障'],
+])('a release says which faults it ends: %s', async (script, english, chinese) => {
+  const page = await pageAfter(script);
+  for (const place of ['echo', 'headline', 'row']) expect(page).toContain(`${place}: ${english}`);
+  expect(await pageAfter(script, CHINESE)).toContain(`row: ${chinese}\n`);
+});
+
+test.each([
+  ['isolate 3; 4; heal 3-4', 'Only the link n3 – n4 joins the two sides. n3 cannot reach the leader.'],
+  ['cut 2,3,4,5>1; 0.2; cut 2>3', 'n1 can send, but hears no one. Its links are cut in one direction. Link n2 → n3 is also cut.'],
+  [
+    'hold MsgVote 1>2; split 1 | 2 | 3,4,5',
+    'The network is split into three groups. One group has n1, another has n2, and the last has n3, n4 and n5.',
+  ],
+])('the small line has only whole sentences after %s', async (script, headline) => {
+  expect(await pageAfter(script)).toContain(`headline: ${headline}\n`);
+});
+
 const around = (...side: readonly number[]): Links =>
   linksAmong([1, 2, 3, 4, 5]).filter(([a, b]) => side.includes(a) !== side.includes(b));
 

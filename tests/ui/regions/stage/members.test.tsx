@@ -223,7 +223,7 @@ it('counts every voter of a side for screen readers', () => {
     ),
   );
   expect(page.textContent).toContain('n1, n2, n3, n4; 4 voters, quorum is 3');
-  expect(page.textContent).toContain('The network is split into two groups. n1, n2, n3 and n4 · n5.');
+  expect(page.textContent).toContain('The network is split into two groups. One side has n1, n2, n3 and n4, and the other has n5.');
 });
 
 it('does not draw a removed member like a crashed one while it runs', async () => {
