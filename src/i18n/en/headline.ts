@@ -171,6 +171,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       return `${arrival}, as ${members.length === 1 ? 'a follower' : 'followers'} of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
     }
     case 'caughtUp':
+      if (news.entries === 0) return `${list(news.members)} learned that entry ${news.committedIndex} is committed.`;
       if (news.entries !== undefined) return `${list(news.members)} caught up: ${plural(news.entries, 'entry', 'entries')}.`;
       return `${list(news.members)} caught up, by ${isSimple ? 'a copy of the whole store' : 'a snapshot'}.`;
     case 'starting':

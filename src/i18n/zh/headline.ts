@@ -120,6 +120,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       if (news.arrival === 'otherLeader') return `${list(news.members)} 改为跟随 ${news.leader}。`;
       return `${list(news.members)} ${news.arrival === 'joined' ? '已加入' : '已恢复'}，成为 ${news.leader} 的 Follower${news.isLearner ? '，没有投票权' : ''}。`;
     case 'caughtUp':
+      if (news.entries === 0) return `${list(news.members)} 得知条目 ${news.committedIndex} 已经提交。`;
       if (news.entries !== undefined) return `${list(news.members)} 已追上进度：补齐 ${news.entries} 个条目。`;
       return `${list(news.members)} 通过${isSimple ? '完整的数据副本' : '快照'}追上了进度。`;
     case 'starting':

@@ -11,6 +11,7 @@ import {
   SECOND,
 } from '../../sim/index.ts';
 import { keysChangedAt, storeNoteAt } from '../fold/appliedNotes.ts';
+import type { Lag } from '../fold/changeState.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
 import type { ChangeData, LeaseTimer } from '../frame/changeTypes.ts';
 import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
@@ -96,35 +97,46 @@ export function rewindReplicas({ changeState: state, highestCommitIndex: end, me
 }
 
 /** Compares each member's applied index with the highest one. */
-export function replicaChanges({ fold, isLate, time }: Instant): readonly ChangeData[] {
+export function replicaChanges(instant: Instant): readonly ChangeData[] {
+  const { fold } = instant;
   const state = fold.changeState;
   const changes: ChangeData[] = [];
   const oldData: number[] = [];
   state.cluster.members.forEach(({ presence }, i) => {
-    const { snapshotsInstalled: snapshots, isWiped } = fold.members[i] as FoldedMember; // there is one for every slot
+    const member = fold.members[i] as FoldedMember; // there is one for every slot
+    const { snapshotsInstalled: snapshots } = member;
     const members = [memberName(i + 1)];
-    if (presence === 'absent' || isWiped) {
+    if (presence === 'absent' || member.isWiped) {
       state.replicas[i] = { applied: 0 };
       return;
     }
-    const { applied = 0, lag: earlier } = state.replicas[i] ?? {};
+    const { applied = 0, lag: earlier, gap: earlierGap } = state.replicas[i] ?? {};
+    const lateGap = earlierGap?.isLate ? earlierGap : undefined;
     if (applied >= state.applied) {
-      const entries = earlier?.snapshots === snapshots ? applied - earlier.from : undefined;
       const isOnlyVoter = `${state.cluster.voters}` === `${i + 1}`;
-      if (earlier?.isLate && !isOnlyVoter) changes.push({ type: 'caughtUp', members, entries });
+      if (earlier?.isLate && !isOnlyVoter) {
+        const lacked = lateGap ? lateGap.to - lateGap.from : 0;
+        const entries = earlier.snapshots === snapshots ? lacked : undefined;
+        const learned = entries === 0 && { committedIndex: state.lastWrite > earlier.from ? state.lastWrite : applied };
+        changes.push({ type: 'caughtUp', members, entries, ...learned });
+      }
       if (earlier !== undefined) state.replicas[i] = { applied };
       return;
     }
-    // A member that keeps applying entries is not late.
-    let lag =
-      earlier && (earlier.isLate || earlier.from === applied) ? earlier : { since: time, from: applied, snapshots, isLate: false };
-    if (!lag.isLate && isLate(lag.since, isAway(fold, i + 1))) {
-      lag = { ...lag, isLate: true };
-      if (!isAway(fold, i + 1)) changes.push({ type: 'fallsBehind', members });
-    }
-    if (lag !== earlier) state.replicas[i] = { applied, lag };
+    const lag = { snapshots, ...lagOf(instant, i + 1, applied, earlier) };
+    if (lag.isLate && !earlier?.isLate && !isAway(fold, i + 1)) changes.push({ type: 'fallsBehind', members });
+    let stored = Math.min(member.durableIndex, state.applied);
+    while (stored > applied && logTerm(member.log, stored) !== logTerm(fold.committed, stored)) stored--;
+    const gap = stored < state.applied ? lagOf(instant, i + 1, Math.max(stored, applied), earlierGap) : lateGap;
+    state.replicas[i] = { applied, lag, gap };
     if (lag.isLate && applied < state.lastWrite) oldData.push(i + 1);
   });
   if (oldData.length + state.oldData.length > 0 && `${oldData}` !== `${state.oldData}`) state.oldData = oldData;
   return changes;
+}
+
+/** Continues the lag of a member that has come as far as `index`. A member that keeps advancing is not late. */
+function lagOf({ fold, time, isLate }: Instant, ordinal: number, index: number, earlier: Lag | undefined): Lag {
+  const lag = earlier && (earlier.isLate || earlier.from === index) ? earlier : { since: time, from: index, isLate: false };
+  return { ...lag, to: fold.changeState.applied, isLate: lag.isLate || isLate(lag.since, isAway(fold, ordinal)) };
 }

@@ -67,7 +67,23 @@ export function changeRowsOf(frame: Frame, exampleCalls = 0, known = new WeakMap
       delay: action && change.at - action.at,
     };
   });
-  return { rows, isTruncated: frame.changeList.length === MAX_CHANGES };
+  return { rows: rows.map(besideOwnResult).sort((a, b) => a.id - b.id), isTruncated: frame.changeList.length === MAX_CHANGES };
+}
+
+/** Ids rise down the list, so a row that moves takes one just above that of the row before it. */
+const MOVED_ID_STEP = 1 / 1_024;
+
+/** Where a write was stored is known only later. If another action or result has come since, the row moves up to its own result. */
+function besideOwnResult(row: ChangeRow, index: number, rows: readonly ChangeRow[]): ChangeRow {
+  if (row.type === 'action' || row.activity.type !== 'storedOn') return row;
+  const { call } = row.activity;
+  const earlier = rows.slice(0, index).filter((each) => each.type === 'action' || each.activity.type === 'result');
+  const own = earlier.findLast(
+    (each) => each.type === 'change' && each.activity.type === 'result' && each.activity.result.call === call,
+  );
+  return own?.type !== 'change' || own === earlier.at(-1)
+    ? row
+    : { ...row, id: own.id + MOVED_ID_STEP, at: own.at, delay: own.delay };
 }
 
 /** Whether a change has a sentence, and is not about one of the initial calls that the page made itself. */

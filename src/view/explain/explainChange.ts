@@ -62,7 +62,9 @@ export function explainChange(change: Change, situation: Situation): Finding | u
       return leader && event(change.isTimedOut ? { type: 'transferTimeout' } : undefined);
     case 'caughtUp':
       // A distant member catches up all the time, which is no news in an undisturbed cluster.
-      return frame.lastFault && event({ type: 'resent', isSnapshot: change.entries === undefined });
+      return (
+        frame.lastFault && event(change.entries === 0 ? NO_REASON : { type: 'resent', isSnapshot: change.entries === undefined })
+      );
     case 'watchEvents':
       if (activity?.type === 'watchReplayed') return event({ type: 'watchResumes' });
       return event(change.isLate ? { type: 'lateEvents' } : undefined);

@@ -38,8 +38,18 @@ export interface ChangeState {
 export interface Replica {
   /** The member has applied up to this index, perhaps in an earlier process. */
   readonly applied: number;
-  /** The member fell behind at `since`. `from` was its applied index then, and `snapshots` its count of installed snapshots. */
-  readonly lag?: { readonly since: number; readonly from: number; readonly snapshots: number; readonly isLate: boolean };
+  /** The member has yet to apply entries. `snapshots` was its count of installed snapshots when it fell behind. */
+  readonly lag?: Lag & { readonly snapshots: number };
+  /** During the lag, its disk also lacked entries. */
+  readonly gap?: Lag | undefined;
+}
+
+/** A member fell behind at `since`, at the index `from`. When it was last behind, the cluster had applied up to `to`. */
+export interface Lag {
+  readonly since: number;
+  readonly from: number;
+  readonly to: number;
+  readonly isLate: boolean;
 }
 
 export interface CommandCall {

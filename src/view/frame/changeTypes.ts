@@ -158,8 +158,11 @@ export type StatedChange =
     } & OfMembers)
   /** These members reached the leader, but were late in applying entries that another member had applied. */
   | ({ readonly type: 'fallsBehind' } & OfMembers)
-  /** These members applied the entries that they lacked. `entries` is undefined if a snapshot brought them. */
-  | ({ readonly type: 'caughtUp'; readonly entries: number | undefined } & OfMembers)
+  /**
+   * These members applied late entries, of which they had lacked `entries`; undefined if a snapshot brought them. If they had
+   * lacked none, they learned that the entry at `committedIndex` is committed.
+   */
+  | ({ readonly type: 'caughtUp'; readonly entries: number | undefined; readonly committedIndex?: number } & OfMembers)
   /** An acknowledged write was in the logs of `count` members, and not in those of `members`. */
   | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)

@@ -10,6 +10,7 @@ import { ordinalsOf } from '../frame/lookup.ts';
 import type { ElectionOperation, OperationPhase, RequestOperation, TrackedOperation } from '../frame/operations.ts';
 import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
 import { typedCommandOf } from '../frame/typedCommand.ts';
+import { isOutcomeUnknown } from '../results/index.ts';
 import { canSucceed, isCampaigning } from '../selectors/election.ts';
 
 export interface RowPhase {
@@ -35,7 +36,7 @@ export interface PhaseRowData {
   readonly subject: string;
   /** Undefined for an election. */
   readonly call?: number;
-  /** An election is `waiting` for its timeout. A request is `abandoned` by a client that stops waiting, which is no failure. */
+  /** An election is `waiting` for its timeout. A request is `abandoned` if its client cannot know its outcome. */
   readonly status: 'waiting' | 'moving' | 'stuck' | 'abandoned' | 'failed' | 'done';
   readonly phases: readonly RowPhase[];
   readonly current: OperationPhase;
@@ -99,7 +100,7 @@ function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
     id,
     call: call.id,
     subject: typedCommandOf(frame, call) + (hasKey ? ` ${call.key}` : ''),
-    status: call.state === 'open' ? whileOpen : ENDINGS[call.state],
+    status: call.state === 'open' ? whileOpen : ENDINGS[isOutcomeUnknown(frame, call.id) ? 'timeout' : call.state],
     phases,
     // A request to the leader has no phase for its way there.
     current: phase === 'asked' ? (phases[0]?.phase ?? phase) : phase,

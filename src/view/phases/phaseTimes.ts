@@ -1,6 +1,7 @@
 /** Divides a request's time up to the playhead among the phases of its row. */
 import type { Frame } from '../frame/frame.ts';
 import { type CommandPhase, type RequestOperation, requestOperationOf } from '../frame/operations.ts';
+import { isOutcomeUnknown } from '../results/index.ts';
 import { phasesOf } from './phaseRow.ts';
 
 export interface PhaseTimes {
@@ -8,6 +9,7 @@ export interface PhaseTimes {
   readonly member: number;
   /** The time before that attempt, in virtual µs. */
   readonly retryDuration: number;
+  readonly isOutcomeUnknown: boolean;
   /** The duration is undefined if the phase had not begun at the playhead, or when the client stopped waiting. */
   readonly phases: readonly { readonly phase: CommandPhase; readonly duration: number | undefined }[];
 }
@@ -27,7 +29,8 @@ export function phaseTimesOf(frame: Frame, call: number, end: number): PhaseTime
     // A request has no phase of an election.
     return { phase: phase as CommandPhase, duration };
   });
-  return { member: request.member, retryDuration: request.begunAt - request.call.begunAt, phases };
+  const retryDuration = request.begunAt - request.call.begunAt;
+  return { member: request.member, retryDuration, phases, isOutcomeUnknown: isOutcomeUnknown(frame, call) };
 }
 
 /** The frame keeps only the latest ended requests. */

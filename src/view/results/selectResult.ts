@@ -63,6 +63,12 @@ export function asSeenByClient(frame: Frame, result: CommandResult | undefined):
   return frame.callIndex.byCall.get(result.call)?.result ?? result;
 }
 
+/** Whether a write has ended with an error after which it may still take effect, as far as its client can tell. */
+export function isOutcomeUnknown({ callIndex }: Frame, call: number): boolean {
+  const result = callIndex.byCall.get(call)?.result;
+  return result?.type === 'failed' && result.effect === 'unknown';
+}
+
 export function isStale(result: CommandResult | undefined): boolean {
   return result !== undefined && 'stale' in result && result.stale !== undefined;
 }

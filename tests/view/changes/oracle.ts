@@ -195,10 +195,12 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
         instant,
         (now) =>
           !now.isUp ||
-          (change.entries === undefined
-            ? now.first > 1
-            : instant.past.appliedSteps.has(`${now.name} ${now.applied - change.entries}`) && change.entries > 0),
+          (change.entries === undefined ? now.first > 1 : change.entries <= (instant.past.latestLag[now.ordinal] ?? 0)),
       ),
+    committedIndex:
+      change.entries === 0
+        ? !instant.past.isSafe || (change.committedIndex ?? Number.POSITIVE_INFINITY) <= highestApplied(instant)
+        : change.committedIndex === undefined,
   }),
   storedOn({ call, write, members, count }, instant) {
     const { after, past } = instant;

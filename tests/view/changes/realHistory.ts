@@ -41,8 +41,9 @@ export function createPast() {
     eventCounts: new Map<number, number>(),
     /** These leases were revoked by an entry that no client asked for. */
     expiries: [] as { readonly lease: string; readonly index: number; readonly at: number; readonly keys: readonly string[] }[],
-    /** This has `n2 7` if n2's applied index has ever stood at 7. */
-    appliedSteps: new Set<string>(),
+    /** By ordinal: how far the cluster has come since the member was last level with it, as of its latest lag. */
+    latestLag: [] as number[],
+    levelAt: [] as number[],
     /** This client has asked to create the key of a lock or election. */
     lockOwners: new Map<string, number>(),
     /** These clients have been paused, or their watch was listed as behind. */
@@ -119,7 +120,11 @@ export function remember({ past, released, before, after, run, added, replaced, 
       if (keys && past.leasedKeys.delete(entry.key)) past.expiries.push({ lease: entry.key, index, at: time, keys });
     }
     if (isNewest) past.leasedKeys = new Map(member.leasedKeys);
-    past.appliedSteps.add(`${member.name} ${member.applied}`);
+  }
+  for (const { ordinal, applied } of after.members) {
+    const highest = past.applied.length - 1;
+    if (applied >= highest) past.levelAt[ordinal] = applied;
+    else past.latestLag[ordinal] = highest - (past.levelAt[ordinal] ?? 0);
   }
   const add = (counts: Map<number, number>, client: number, count: number) => counts.set(client, (counts.get(client) ?? 0) + count);
   for (const each of released.notifications) {

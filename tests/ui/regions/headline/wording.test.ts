@@ -50,6 +50,7 @@ test.each<[string, LeaderStatus]>([
 
 test.each<Sentence>([
   ['n3 caught up: 1 entry.', { type: 'caughtUp', members: ['n3'], entries: 1 }],
+  ['n2 learned that entry 5 is committed.', { type: 'caughtUp', members: ['n2'], entries: 0, committedIndex: 5 }],
   ['n2 caught up, by a snapshot.', { type: 'caughtUp', members: ['n2'], entries: undefined }],
   [
     'Client 3’s put is in progress.',

@@ -12,7 +12,8 @@ export function PhaseTable({ times, state }: { readonly times: PhaseTimes; reado
   const ends = texts.phaseEnds(memberName(times.member));
   const current = times.phases.findLast(({ duration }) => duration !== undefined)?.phase;
   const { failed, abandoned } = row.marks;
-  const marks = { ok: '', streaming: '', waiting: texts.incomplete, error: failed, timeout: abandoned, canceled: abandoned };
+  const error = times.isOutcomeUnknown ? abandoned : failed;
+  const marks = { ok: '', streaming: '', waiting: texts.incomplete, error, timeout: abandoned, canceled: abandoned };
   return (
     <div className={styles.times}>
       <Table columns={texts.phaseColumns}>
