@@ -18,7 +18,8 @@ function findInSources(files: RegExp, pattern: RegExp): string[] {
 it('uses none of the APIs that the type checker accepts but those browsers lack', () => {
   const missing =
     /Intl\.Segmenter|crypto\.(?:subtle|randomUUID)|AbortSignal\.any|URL\.(?:canParse|parse)|\.(?:checkVisibility|showPopover)\(/g;
-  expect(findInSources(/\.tsx?$/, missing)).toEqual([]);
+  // `splitWords` first checks that the browser has a segmenter.
+  expect(new Set(findInSources(/\.tsx?$/, missing))).toEqual(new Set(['ui/core/format/splitWords.ts: Intl.Segmenter']));
 });
 
 it('gives each custom property of a backdrop a fallback', () => {

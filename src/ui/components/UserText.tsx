@@ -1,10 +1,11 @@
 /**
  * Finds the keys, values and command lines that a sentence quotes, so that neither the glossary nor a browser's translator takes
- * them for words. In the rest of the sentence, a number stays on one line with its unit.
+ * them for words. In the rest of the sentence, a number stays on one line with its unit, and Chinese wraps between words.
  */
 import type { ReactNode } from 'react';
 import { escapeRegExp } from '../../base/index.ts';
 import styles from './UserText.module.css';
+import { Words } from './Words.tsx';
 
 /** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
 const USER_FIELDS = ['falseCompare', 'key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
@@ -48,7 +49,8 @@ function withUnbrokenQuantities(text: string): ReactNode {
         {part}
       </span>
     ) : (
-      part
+      // biome-ignore lint/suspicious/noArrayIndexKey: as above
+      <Words key={i}>{part}</Words>
     ),
   );
 }

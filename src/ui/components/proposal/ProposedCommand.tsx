@@ -2,6 +2,7 @@
 import { createContext, type KeyboardEvent, type ReactNode, useContext } from 'react';
 import { partsOf, type RichText } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { Words } from '../Words.tsx';
 import styles from './ProposedCommand.module.css';
 
 /** Writes a line into the prompt. Undefined: the page has none. */
@@ -45,7 +46,11 @@ export function TextWithProposals({ text, tabStopCount }: { readonly text: RichT
   const parts = partsOf(text);
   const tabStops = parts.filter((part) => typeof part !== 'string').slice(0, tabStopCount);
   return parts.map((part, i) => {
-    if (typeof part === 'string') return typeof parts[i - 1] === 'object' ? part.slice(closingPunctuation(part).length) : part;
+    if (typeof part === 'string') {
+      const start = typeof parts[i - 1] === 'object' ? closingPunctuation(part).length : 0;
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts never move, and two can have the same text
+      return <Words key={i}>{part.slice(start)}</Words>;
+    }
     const next = parts[i + 1];
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts never move, and a command may be proposed twice

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { Icon } from '../Icon.tsx';
+import { Words } from '../Words.tsx';
 import styles from './Question.module.css';
 
 interface BadgeProps {
@@ -21,7 +22,9 @@ export function AnswerList({ answers }: { readonly answers: readonly ListedAnswe
         <li key={position} data-verdict={isRight === undefined ? undefined : isRight ? 'right' : 'wrong'}>
           <AnswerBadge letter={letter} isRight={isRight} />
           <p>
-            <b>{why ? messages.answer(text) : text}</b>
+            <b>
+              <Words>{why ? messages.answer(text) : text}</Words>
+            </b>
             {isRight !== undefined && <span className="visually-hidden">{messages.optionVerdict(isRight)}</span>} {why}
           </p>
         </li>

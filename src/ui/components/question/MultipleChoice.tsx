@@ -5,6 +5,7 @@ import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { Button } from '../Button.tsx';
+import { Words } from '../Words.tsx';
 import { AnswerBadge } from './AnswerList.tsx';
 import { answerLetter, keysOf, lettersOf } from './answerLetters.ts';
 import styles from './Question.module.css';
@@ -86,7 +87,9 @@ export function MultipleChoice(props: MultipleChoiceProps) {
             onClick={() => isFinal || onChoose(i, toggle(i))}
           >
             <AnswerBadge letter={isRight === undefined ? letters[i] : undefined} isRight={isRight} />{' '}
-            <span className={picture ? 'visually-hidden' : undefined}>{text}</span>
+            <span className={picture ? 'visually-hidden' : undefined}>
+              <Words>{text}</Words>
+            </span>
             {picture && (
               <span className={styles.picture} aria-hidden="true">
                 {picture}

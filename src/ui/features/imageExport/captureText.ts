@@ -74,7 +74,7 @@ function naturalWidth(text: string, style: CSSStyleDeclaration, document: Docume
   return context?.measureText(text).width || 1;
 }
 
-/** Converts an HTML text node to one item per line. */
+/** Converts an HTML text node, with those that `wbr` elements join to it, to one item per line. */
 export function captureHtmlText(
   node: Text,
   style: CSSStyleDeclaration,
@@ -82,12 +82,12 @@ export function captureHtmlText(
   measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>,
 ): readonly DisplayItem[] {
   const fill = parseColour(style.color, opacity);
-  if (fill === undefined || node.data.trim() === '') return [];
+  if (fill === undefined || node.data.trim() === '' || isAfterBreak(node)) return [];
   const font = fontOf(style);
   measure.font = `${font.weight} ${font.size}px ${font.family}`;
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measure.measureText('x');
   const halo = haloOf(style, opacity);
-  return linesOf(node).flatMap(({ text, box }) =>
+  return joinedLinesOf(node).flatMap(({ text, box }) =>
     splitHalo({ ...lineOf(text, box, ascent, descent, font, fill), stroke: halo }, true),
   );
 }
@@ -107,8 +107,29 @@ function lineOf(text: string, box: DOMRect, ascent: number, descent: number, fon
 export const GRAPHEME =
   /\p{Regional_Indicator}{2}|.(?:\u200d\p{Extended_Pictographic}|\u200d|\p{Grapheme_Extend}|\p{M}|\p{Emoji_Modifier})*/gsu;
 
+interface Line {
+  readonly text: string;
+  readonly box: DOMRect;
+}
+
+function isAfterBreak({ previousSibling }: Node): boolean {
+  return previousSibling?.nodeName === 'WBR' && previousSibling.previousSibling?.nodeType === Node.TEXT_NODE;
+}
+
+/** Keeps the words of a line in one item, so that a search of the image finds them. */
+function joinedLinesOf(node: Text): readonly Line[] {
+  const lines = linesOf(node);
+  const next = node.nextSibling?.nextSibling;
+  if (next?.nodeType !== Node.TEXT_NODE || !isAfterBreak(next)) return lines;
+  const rest = joinedLinesOf(next as Text); // its type has just been checked
+  const last = lines.at(-1);
+  const [first] = rest;
+  if (last === undefined || first === undefined || Math.abs(last.box.top - first.box.top) >= 2) return [...lines, ...rest];
+  return [...lines.slice(0, -1), { text: last.text + first.text, box: last.box }, ...rest.slice(1)];
+}
+
 /** Finds the browser's line breaks by measuring a Range per word, and per character within a word that wraps. */
-function linesOf(node: Text): readonly { readonly text: string; readonly box: DOMRect }[] {
+function linesOf(node: Text): readonly Line[] {
   const range = node.ownerDocument.createRange();
   const lines: { text: string; box: DOMRect }[] = [];
   // Exclude surrounding whitespace, which may border on another element.

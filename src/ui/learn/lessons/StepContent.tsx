@@ -1,11 +1,12 @@
 /** The text of the current lesson step: a caption, a question, its explanation or the ending. */
 
 import { unreachable } from '../../../base/index.ts';
+import { Words } from '../../components/Words.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage, usePageState, useTimedFrame } from '../../core/hooks.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { StatusText } from '../../regions/headline/useStatus.ts';
+import { useStatus } from '../../regions/headline/useStatus.ts';
 import { ContinueOffer } from './ContinueOffer.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
 import { SkipToExplanation } from './LessonNavigation.tsx';
@@ -62,6 +63,11 @@ function EarlierText({ current: { lesson, steps, at } }: { readonly current: Les
   );
 }
 
+/** The headline's statement, below a caption that has taken its place. */
+function StatusText() {
+  return <Words>{useStatus().statement}</Words>;
+}
+
 function Step({ current }: { readonly current: LessonState }) {
   const language = useLanguage();
   const step = current.steps[current.at];
@@ -73,14 +79,18 @@ function Step({ current }: { readonly current: LessonState }) {
       return (
         <div data-marked="caption">
           <StepHeading isMarked>{localize(language, step.mark.text)}</StepHeading>
-          <p className={styles.note}>{lookHint ?? <StatusText />}</p>
+          <p className={styles.note}>{lookHint === undefined ? <StatusText /> : <Words>{lookHint}</Words>}</p>
         </div>
       );
     case 'ask':
       return (
         <div data-marked="question">
           <StepHeading isMarked>{localize(language, step.mark.text)}</StepHeading>
-          {lookHint !== undefined && <p className={styles.note}>{lookHint}</p>}
+          {lookHint !== undefined && (
+            <p className={styles.note}>
+              <Words>{lookHint}</Words>
+            </p>
+          )}
           <AnswerChoices key={current.at} current={current} question={step.mark} />
         </div>
       );

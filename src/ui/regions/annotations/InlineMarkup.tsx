@@ -3,6 +3,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { closingPunctuation, ProposedCommand, Punctuated } from '../../components/proposal/ProposedCommand.tsx';
+import { Words } from '../../components/Words.tsx';
 
 /** Splitting on this puts the marked-up spans at odd indexes. */
 const MARKUP = /(`[^`]+`(?:\{prompt\})?|\*[^*]+\*)/;
@@ -28,16 +29,17 @@ export function InlineMarkup({ children: text, decorate = (from, to, render) => 
         </Punctuated>
       );
     if (piece.startsWith('`')) return <Fragment key={key}>{decorate(start, end, code)}</Fragment>;
-    return <em key={key}>{decorate(start + 1, end - 1, String)}</em>;
+    return <em key={key}>{decorate(start + 1, end - 1, plain)}</em>;
   });
 }
 
 const prose = (part: string): ReactNode => part && <GlossaryText>{part}</GlossaryText>;
+export const plain = (part: string): ReactNode => <Words>{part}</Words>;
 const code = (span: string): ReactNode => span && <code translate="no">{contentOf(span)}</code>;
 
 /** The text without markup, for screen readers and buttons. */
 export function stripMarkup(text: string): string {
-  return text.split(MARKUP).reduce((plain, piece, i) => plain + (i % 2 === 0 ? piece : contentOf(piece)), '');
+  return text.split(MARKUP).reduce((stripped, piece, i) => stripped + (i % 2 === 0 ? piece : contentOf(piece)), '');
 }
 
 function contentOf(span: string): string {

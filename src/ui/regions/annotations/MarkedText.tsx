@@ -6,7 +6,7 @@ import { useApp, useClientName } from '../../core/appContext.tsx';
 import { useFrame, useMentions, useRunState } from '../../core/hooks.ts';
 import { hasTarget, register } from '../../core/stores/mentions.ts';
 import { findMentions, type RunContents } from './findMentions.ts';
-import { InlineMarkup } from './InlineMarkup.tsx';
+import { InlineMarkup, plain } from './InlineMarkup.tsx';
 
 /** A note is shown as it was typed, so it `isPlain`. A lesson's text has inline markup. */
 export function MarkedText({ children: text, isPlain }: Readonly<{ children: string; isPlain?: boolean }>): ReactNode {
@@ -31,7 +31,7 @@ export function MarkedText({ children: text, isPlain }: Readonly<{ children: str
       return <Part key={`${cut} ${cuts[i + 1]}`}>{render(text.slice(cut, cuts[i + 1] ?? to))}</Part>;
     });
   }
-  return isPlain ? decorate(0, text.length, String) : <InlineMarkup decorate={decorate}>{text}</InlineMarkup>;
+  return isPlain ? decorate(0, text.length, plain) : <InlineMarkup decorate={decorate}>{text}</InlineMarkup>;
 }
 
 const Mark = ({ children }: { readonly children: ReactNode }): ReactNode => <mark data-mention>{children}</mark>;

@@ -8,6 +8,7 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import { estimateTextWidth } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
+import { Words } from '../../components/Words.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -172,7 +173,13 @@ export function Headline(props: HeadlineProps) {
             data-mode={mode}
             data-step-caption={(mode === 'none' && status.isStepCaption) || undefined}
           >
-            {mode === 'none' ? <Sentence text={reason} userTexts={userTexts} /> : <span>{reason}</span>}
+            {mode === 'none' ? (
+              <Sentence text={reason} userTexts={userTexts} />
+            ) : (
+              <span>
+                <Words>{reason}</Words>
+              </span>
+            )}
           </p>
         )}
         <div className={styles.links}>
@@ -202,7 +209,7 @@ export function Headline(props: HeadlineProps) {
   );
 }
 
-/** Chinese may wrap between any two characters, so a short term in parentheses is kept on one line. */
+/** A short term in parentheses is kept on one line. */
 const PARENTHESIS = /(（[^（）]{1,10}）)/;
 
 function Sentence({ text, userTexts }: { readonly text: string; readonly userTexts: readonly string[] }) {

@@ -76,8 +76,3 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
     announcement: step?.announcement ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
 }
-
-/** The statement as plain text, below a caption that has taken its place. */
-export function StatusText(): string {
-  return useStatus().statement;
-}

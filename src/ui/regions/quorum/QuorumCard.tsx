@@ -1,6 +1,7 @@
 /** The layout shared by all quorum cards: a title with quorum dots, a diagram, and a bold sentence with its explanation. */
 import type { ReactNode } from 'react';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { Words } from '../../components/Words.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { QuorumDots } from '../log/icons.tsx';
@@ -26,7 +27,7 @@ export function QuorumCard({
     <div className={styles.card}>
       <div className={styles.head}>
         <h2 className={styles.title} translate={hasUserData ? 'no' : undefined}>
-          {title}
+          <Words>{title}</Words>
         </h2>
         {dots}
         {note !== undefined && <small className={styles.note}>{note}</small>}

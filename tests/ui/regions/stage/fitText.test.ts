@@ -20,8 +20,8 @@ test.each([
   ['waits for client 1', ['waits for ', 'client 1']],
   ['get --order=ASCEND', ['get --order', '=ASCEND']],
   ['/cron/jobs/job10', ['/cron/jobs', '/job10']],
-  ['租约已经续期；10 秒', ['租约已经续', '期；10 秒']],
-  ['租约已经续期，10 秒', ['租约已经续', '期，10 秒']],
+  ['客户端写入成功', ['客户端写入', '成功']],
+  ['租约已经续期，10 秒', ['租约', '已经续期，', '10 秒']],
 ])('wraps %s', (text, lines) => {
   expect(wrap(text, 60, { fontSize: 10, charWidth: 1 })).toEqual(lines);
 });

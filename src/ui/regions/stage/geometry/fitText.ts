@@ -1,4 +1,5 @@
 /** Shortens and wraps a label's text to a width. */
+import { splitWords } from '../../../core/format/splitWords.ts';
 import { type TextFont, textWidth } from '../../../core/format/textWidth.ts';
 
 /** A member's texts are measured in regular type. They have no box, so their bold parts may be a little wider. */
@@ -34,8 +35,8 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
   return `${chars.join('')}…`;
 }
 
-/** A word with its number and spaces, or a Chinese character with its punctuation. */
-const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。：；、）”]*|./gsu;
+/** A word with its number and spaces, or Chinese characters with their punctuation. */
+const WORD = /（?(?:\p{Script=Han}+|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。：；、）”]*|./gsu;
 
 /**
  * Breaks a text between words. A word that is too long breaks before a slash or an equals sign, or else anywhere. Lines keep their
@@ -44,7 +45,8 @@ const WORD = /（?(?:\p{Script=Han}|[^\s\p{Script=Han}（]+)(?: \d+\b)?[\s，。
 export function wrap(text: string, width: number, font: TextFont): readonly string[] {
   const isShort = (line: string) => textWidth(line.trimEnd(), font) <= width;
   if (isShort(text)) return [text];
-  const pieces = (text.match(WORD) ?? [])
+  const pieces = splitWords(text)
+    .flatMap((part) => part.match(WORD) ?? [])
     .flatMap((word) => (isShort(word) ? word : word.split(/(?=[/=])/)))
     .flatMap((segment) => (isShort(segment) ? segment : [...segment]));
   const lines: string[] = [];
