@@ -4,7 +4,7 @@ minutes: 6
 clients: {you: {en: "You", zh: "你"}}
 summary:
   en: "The leader commits a new write once a majority has saved it: any other majority then includes a copy. Followers are told afterwards and cannot veto, so this is not two-phase commit (2PC)."
-  zh: "新的写入被多数派保存后，Leader 即可提交：任何多数派里都至少有一份副本。Follower 事后才得到通知，也无权否决，所以这不是两阶段提交（2PC）。"
+  zh: "多数派保存了新的写入，Leader 即可提交，因为此后任何多数派里都至少有一份副本。Follower 事后才得到通知，也无权否决，所以这不是两阶段提交（2PC）。"
 scenario: {uneven: {1-3: 0.08}, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.4s
@@ -28,7 +28,7 @@ steps:
   - expect: last(n2) == 1 && last(n3) == 1
   - say:
       en: "n1 saves your write in its log, as entry 2. (It added the blank entry when elected.)"
-      zh: "n1 先把你的写入记进日志，成为条目 2。（前面的空白条目是它当选时写的。）"
+      zh: "n1 先把你的写入记进日志，成为条目 2。（前面的空条目是当选时写的。）"
     of: log
     # With `commit`, the client's card would give away the next answer.
     draw: [+log, +clients]
@@ -64,7 +64,7 @@ steps:
   - expect: last(n2) == 2 && last(n3) == 1 && commit(n1) == 1 && inFlight(MsgAppResp) == 1
   - say:
       en: "n2 has saved entry 2, and replies. The other copy is still on the slow link."
-      zh: "n2 已保存条目 2，正在返回确认。另一份还在慢链路上。"
+      zh: "n2 已将条目 2 落盘，正在返回确认。另一份还在慢链路上。"
     of: stage
     draw: [+replies, +commit]
   - until: ok(w)
@@ -75,12 +75,12 @@ steps:
   - expect: commit(n1) == 2 && last(n2) == 2 && last(n3) == 1
   - say:
       en: "Two of three have entry 2: a majority, or *quorum*. So the leader has *committed* it: its cell is solid."
-      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*，所以 Leader 已*提交*它，格子变成了实心。"
+      zh: "3 个节点中有 2 个存下了条目 2，达到*多数派*，Leader 随即*提交*，格子变成了实心。"
     of: log
   - expect: commit(n1) == 2 && commit(n2) == 1
   - say:
       en: "A bar is a member’s *commit index* (*commitIndex*): the last entry it knows is committed. n2’s is still at entry 1."
-      zh: "竖线是 *commit index*（*commitIndex*）：该节点知道日志已提交到哪里。n2 的还停在条目 1。"
+      zh: "竖线是 *commit index*（*commitIndex*），标出节点已知的提交进度。n2 的竖线还停在条目 1。"
     of: log
   - do: wait 3ms
   - expect: commit(n2) == 1 && inFlight(MsgApp) == 3
@@ -95,7 +95,7 @@ steps:
   - expect: commit(n2) == 2 && !kv(n3, name)
   - say:
       en: "n2 has moved its bar, so it *applies* the entry: it now stores `name=etcd`, like the leader."
-      zh: "n2 推进了 commit index，于是*应用*这个条目：和 Leader 一样存下了 `name=etcd`。"
+      zh: "n2 推进了 commit index，于是*应用*这个条目，和 Leader 一样存下了 `name=etcd`。"
     of: stage
     draw: [+values]
   - ask:
@@ -126,7 +126,7 @@ steps:
   - expect: all(n => applied(n) == 2 && kv(n, name) == etcd) && !inFlight(MsgApp)
   - say:
       en: "Now all three store `name=etcd`. The slow link delayed one follower, but not you."
-      zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了一个 Follower，没有拖慢你。"
+      zh: "现在三个节点都存下了 `name=etcd`。慢链路只拖慢了一个 Follower，没有拖慢你的写入。"
     of: stage
     draw: [-elapsed]
     button: {en: "`put name raft` on n2", zh: "向 n2 发送 `put name raft`"}
@@ -136,7 +136,7 @@ steps:
   - expect: inFlight(MsgProp) && all(n => last(n) == 2)
   - say:
       en: "You can write to any member. n2, a follower, *forwards* the put to the leader."
-      zh: "写入可以发给任意节点。n2 是 Follower，会把它*转发*给 Leader。"
+      zh: "写入可以发给任意节点。n2 是 Follower，会把请求*转发*给 Leader。"
     of: stage
     draw: [+elapsed, -values]
   - ask:
@@ -148,7 +148,7 @@ steps:
       - text: {en: "About 24 ms", zh: "约 24 ms"}
         why:
           en: "By then the follower has saved the entry, but only the leader can commit it."
-          zh: "那时 Follower 刚存下条目，而只有 Leader 能决定提交。"
+          zh: "那时 Follower 刚存下条目，提不提交要由 Leader 决定。"
       - text: {en: "About 34 ms", zh: "约 34 ms"}
         why:
           en: "That is when the leader commits. n2 hears of it 10 ms later, and only then can it answer you."

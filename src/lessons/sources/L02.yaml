@@ -40,7 +40,7 @@ steps:
       - text: {en: "Three, leaving the leader", zh: "3 个，Leader 还在就行"}
         why:
           en: "A leader cannot commit alone: its only copy would be lost with it."
-          zh: "Leader 不能独自提交：只有一份副本，它一坏数据就丢了。"
+          zh: "Leader 不能独自提交：只有一份副本，Leader 一坏数据就丢了。"
       - text: {en: "One, leaving three of them", zh: "1 个，剩下 3 个就行"}
         isRight: true
         why:
@@ -51,7 +51,7 @@ steps:
   - expect: ok(cat) && count(n => commit(n) == 2) == 3
   - say:
       en: "One member crashes, and Alice puts `pet=cat`. It reaches three of four logs, more than half, and is committed."
-      zh: "先宕机 1 个，Alice 再写入 `pet=cat`。4 份日志里有 3 份存下了它，超过一半，提交成功。"
+      zh: "先宕机 1 个，Alice 再写入 `pet=cat`。这次写入进了 4 份日志中的 3 份，超过一半，提交成功。"
     of: log
     draw: [+log, +commit, +clients]
     button: {en: "Crash n3, then put", zh: "让 n3 宕机，再写入"}
@@ -71,7 +71,7 @@ steps:
       - leader() == 0 && commit(n1) == 2 && last(n1) == 3
   - say:
       en: "After 5 s, Alice stops waiting: her put has *timed out*."
-      zh: "5 秒后，Alice 不再等待：她的 put *超时*了。"
+      zh: "等了 5 秒，Alice 的 put *超时*了。"
     of: stage
     draw: [+elapsed]
   - ask:
@@ -85,20 +85,20 @@ steps:
         isRight: true
         why:
           en: "n2 has committed its own blank entry 4, and `pet=dog` with it. Copies alone do not commit an earlier leader’s entry."
-          zh: "n2 提交了自己的空白条目 4，`pet=dog` 随之提交。前任 Leader 的条目不能仅凭副本数提交。"
+          zh: "n2 提交了自己的空条目 4，`pet=dog` 随之提交。前任 Leader 的条目不能仅凭副本数提交。"
       - text: {en: "It waits until both are back", zh: "要等两个节点都恢复"}
         why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
       - text: {en: "It is discarded as a failed write", zh: "作为失败的写入被丢弃"}
         why:
           en: "A timeout removes no entry. Nor can n3 win and erase it: n1 and n2 refuse a log that is behind theirs."
-          zh: "超时不会删除条目。n3 也无法当选后再抹掉它：n1、n2 不会投票给日志比自己旧的节点。"
+          zh: "超时不会删除条目。n3 也不可能当选并抹掉这个条目，因为 n1、n2 不会投票给日志比自己旧的节点。"
   - do: start n3
   - until: leader() > 0
   - do: wait 5ms
   - expect: leader() == n2 && terms(n2) == 1112 && terms(n1) == 111 && terms(n3) == 11 && commit(n2) == 2
   - say:
       en: "n3 is back, but lacks `pet=dog`, so the others would not vote for it. n2 wins, and adds a blank entry."
-      zh: "n3 已重启，但缺少 `pet=dog`，其他节点不会投票给它。n2 当选，并追加了一个空白条目。"
+      zh: "n3 已重启，但缺少 `pet=dog`，其他节点不会投票给它。n2 当选，并追加了一个空条目。"
     of: log
   - until: commit(n2) > 2
   - expect: commit(n2) == 4
@@ -131,7 +131,7 @@ steps:
       - text: {en: "On the leader’s side", zh: "只有 Leader 那边能"}
         why:
           en: "The leader does not break a tie. It counts as one member, like any other."
-          zh: "Leader 也只算一个节点，不能打破平局。"
+          zh: "Leader 也只算一个节点，它所在的一边同样不过半。"
       - text: {en: "On both sides", zh: "两边都能成功"}
         why:
           en: "A quorum is counted over all six, reachable or not. Otherwise the sides would commit conflicting writes."
@@ -155,13 +155,13 @@ steps:
   - expect: ok(seven) && count(n => kv(n, pet) == cat) == 4
   - say:
       en: "Four of seven are still a quorum: they store `pet=cat`, and Alice gets OK."
-      zh: "7 个里剩下 4 个，仍是多数派：它们存下 `pet=cat`，Alice 收到 OK。"
+      zh: "剩下的 4 个节点仍是多数派，都存下了 `pet=cat`，Alice 收到 OK。"
     of: stage
     draw: [+values, +clients]
 challenge:
   text:
     en: "Crash as many members as you can, and still get an OK for a new put."
-    zh: "让尽量多的节点宕机，同时新的 put 仍能成功。"
+    zh: "在新的 put 仍能成功的前提下，让尽量多的节点宕机。"
   why:
     en: "Three of five are still a quorum. Two could not commit."
     zh: "剩 3 个节点仍是多数派，只剩 2 个就无法提交了。"

@@ -3,7 +3,7 @@ chapter: 3
 minutes: 6
 summary:
   en: "The leader moves a follower’s nextIndex back to just after the last entry on which their logs agree. From there on, its entries replace the follower’s."
-  zh: "Leader 把 Follower 的 nextIndex 回退到双方最后一个一致条目的下一位，从那里起一律以自己的日志为准。"
+  zh: "Leader 回退 nextIndex，找到与 Follower 一致的最后一个条目，此后的日志一律以 Leader 为准。"
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1) && now() >= 1.3s
@@ -44,7 +44,7 @@ steps:
         isRight: true
         why:
           en: "A follower’s *nextIndex* is the next entry to send it. n1 moves it back to 2, and resends entries 2 to 5."
-          zh: "n1 为每个 Follower 记录 *nextIndex*，即下一个要发送的条目。它把这个值回退到 2，重发条目 2 到 5。"
+          zh: "n1 为每个 Follower 记录 *nextIndex*，即下一个要发送的条目。n1 把这个值回退到 2，重发条目 2 到 5。"
       - text: {en: "It sees the gap, and fetches them from n1", zh: "发现缺口后，主动向 n1 拉取"}
         why:
           en: "Followers never fetch entries. Even without a new write, the leader starts the repair, after a heartbeat reply."
@@ -72,7 +72,7 @@ steps:
   - expect: inFlight(MsgAppResp) && all(n => terms(n) == 11111)
   - say:
       en: "n3 accepts. Its reply tells the leader that their logs match up to entry 5, so n3’s *matchIndex* becomes 5."
-      zh: "n3 接受并返回确认。Leader 收到后把它的 *matchIndex* 记为 5，表示双方日志到条目 5 为止都一致。"
+      zh: "n3 接受并返回确认。Leader 收到后把 n3 的 *matchIndex* 记为 5，表示双方日志到条目 5 为止都一致。"
     of: n3
     draw: [+replies, -appends]
 
@@ -90,7 +90,7 @@ steps:
   - expect: termAt(n1, 10) == 6
   - say:
       en: "Many crashes left these logs (the Raft paper’s Figure 7). Cells show terms, which can *never decrease* along a log."
-      zh: "换一个多次宕机后的集群（Raft 论文图 7）。格子里的数字是任期，在一份日志里从左到右*绝不会减小*。"
+      zh: "换一个经历过多次宕机的集群（Raft 论文图 7）。格子里的数字是任期，在一份日志里从左到右*绝不会减小*。"
     of: log
     draw: [-replies, -internalEntries, +terms]
   - until: leader() == n1
@@ -101,13 +101,13 @@ steps:
       zh: "n1 在任期 8 当选，要让所有日志与自己一致。它发出空条目：prevLogIndex 为 10，*prevLogTerm* 为 6，即条目 10 的任期。"
     of: log
     draw: [+appends]
-    button: {en: "Pause n2 to n6, watch n7", zh: "暂停 n2 到 n6，只看 n7"}
+    button: {en: "Pause n2 to n6, watch n7", zh: "挂起 n2 到 n6，只看 n7"}
   # The repair of the other followers would give the answers away.
   - do: ["pause n2,n3,n4,n5,n6", wait 10ms]
   - expect: inFlight(MsgAppResp) == 1 && terms(n7) == 11122233333
   - say:
       en: "We have paused the other followers to focus on n7. Its entry 10 has term 3, but prevLogTerm is 6, so it rejects the message."
-      zh: "我们暂停了其他 Follower，只看 n7。它的条目 10 属于任期 3，与 prevLogTerm（6）不符，所以拒绝。"
+      zh: "我们挂起了其他 Follower，只看 n7。它的条目 10 属于任期 3，与 prevLogTerm（6）不符，所以拒绝。"
     of: log
     draw: [+replies, -appends]
   - say:
@@ -157,7 +157,7 @@ steps:
         isRight: true
         why:
           en: "n7’s entries 4 to 11 are now the leader’s. Had the old ones been committed, nobody could have won without them."
-          zh: "n7 的条目 4 到 11 已换成 Leader 的。旧条目假如提交过，缺少它们的节点就不可能当选。"
+          zh: "n7 的条目 4 到 11 已换成 Leader 的。那些旧条目肯定没提交过，否则缺少它们的节点不可能当选。"
   - do: wait 10ms
   - expect: terms(n7) == 11144556668 && terms(n5) == 111445566677
   - reveal:
@@ -198,10 +198,10 @@ steps:
 challenge:
   text:
     en: "Let n6 and n7 fall ten entries behind, then crash n1. Both must vote for the new leader before they catch up. Pause to do several things at once."
-    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机。两者须在追上之前投票给新 Leader。暂停后可同时做多个操作。"
+    zh: "让 n6 和 n7 落后 10 个条目，再让 n1 宕机。这两个节点要在追上日志之前投票给新 Leader。暂停后可同时做多个操作。"
   why:
     en: "n6 and n7 could vote, but not win: the others have newer logs. Any leader can repair them, not only the one whose entries they missed."
-    zh: "n6 和 n7 可以投票，但不可能当选，因为其他节点的日志更“新”。任何一任 Leader 都能修复它们，不必是当初写下这些条目的那一任。"
+    zh: "n6 和 n7 可以投票，但不可能当选，因为其他节点的日志更“新”。落后的日志不必由当初写入的 Leader 来补，任何一任都可以。"
   scenario: {members: 7, electionTimeouts: {1: [10], 2: [17], 3: [18], 4: [19], 5: [19], 6: [12], 7: [14]}}
   draw: [links, roles, terms, log, commit, internalEntries, appends, votes, messageLabels]
   steps:
@@ -215,7 +215,7 @@ challenge:
     - en: "Crash n6 and n7, then write ten times: `for i in $(seq 10); do etcdctl put k $i; done`{prompt}."
       zh: "先让 n6 和 n7 宕机，再写入 10 次：`for i in $(seq 10); do etcdctl put k $i; done`{prompt}。"
     - en: "A leader repairs a follower as soon as it reaches it. Pause playback, crash n1, start n6 and n7, and then play on."
-      zh: "Leader 一连上 Follower 就会修复它。请先暂停播放，让 n1 宕机，启动 n6 和 n7，再继续播放。"
+      zh: "Leader 一连上 Follower 就会补齐日志。请先暂停播放，让 n1 宕机，启动 n6 和 n7，再继续播放。"
   solution:
     - do:
         - stop n6,n7

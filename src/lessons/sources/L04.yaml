@@ -35,7 +35,7 @@ steps:
       - text: {en: "In term 2, with no vote cast yet", zh: "进入任期 2，但尚未投票"}
         why:
           en: "Term 2 has not begun: even the member that asks is still in term 1."
-          zh: "任期 2 还没开始：连发问的节点都还在任期 1。"
+          zh: "任期 2 还没开始：就连发起 PreVote 的节点也还在任期 1。"
       - text: {en: "In term 2, having voted for n1", zh: "进入任期 2，已投给 n1"}
         why:
           en: "PreVote only tests the chances. Votes are cast in the real election, which comes next."
@@ -57,16 +57,16 @@ steps:
   - expect: all(n => term(n) == 2 && vote(n) == n1) && leader() == 0
   - say:
       en: "n2 and n3 adopt the new term. Each has *one vote per term*, and gives it to the candidate."
-      zh: "n2 和 n3 跟着进入新任期。每个节点*一个任期只有一票*，它们都投给了这个 Candidate。"
+      zh: "n2 和 n3 跟着进入新任期。每个节点*一个任期只有一票*，两票都投给了这个 Candidate。"
     of: stage
   - until: leader() == n1
   - say:
       en: "A *majority* has voted for n1, so it is the leader of term 2."
-      zh: "*多数派*投票给了 n1，它成为任期 2 的 Leader。"
+      zh: "n1 得到*多数派*的选票，成为任期 2 的 Leader。"
     of: stage
   - say:
       en: "The leader’s *server log* (etcd’s stderr) has each step. The marked line counts two votes (MsgVoteResp): n1’s own and n2’s."
-      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行有 2 票（MsgVoteResp）：n1 自己的和 n2 的。"
+      zh: "这些步骤都记在 Leader 的*服务日志*（etcd 的 stderr 输出）里。标出的一行有 2 票（MsgVoteResp），分别来自 n1 自己和 n2。"
     show: {view: memberLog, member: n1, line: has received 2 MsgVoteResp}
     draw: [-votes]
 
@@ -110,7 +110,7 @@ steps:
   - expect: last(n1) == 1
   - say:
       en: "We replay that start, with the Raft log. It begins with one *config* entry per member: here, only entry 1."
-      zh: "再从 Raft 日志看一遍启动过程。日志开头，每个节点各有一个*成员变更*条目，这里只有条目 1。"
+      zh: "再从 Raft 日志看一遍启动过程。日志开头是*成员变更*条目，每个节点对应一个，这里只有条目 1。"
     of: log
     draw: [+log, +internalEntries, +commit]
   - until: applied(n1) == 4
@@ -161,7 +161,7 @@ challenge:
     zh: "让这个新集群选出首任 Leader。它的空条目索引是几？用 `put noop INDEX`{prompt} 作答（INDEX 换成该索引）。"
   why:
     en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
-    zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"
+    zh: "条目 1 到 3 各添加一个节点（无论是否已启动），所以首任 Leader 的空条目索引是 4。"
   scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   draw: [links, roles, terms, timers, votes, messageLabels, log, commit, internalEntries, panels]
   steps:
@@ -174,7 +174,7 @@ challenge:
   show: memberLog
   hints:
     - en: "Start n1 from its menu, and read its server log. It needs the vote of a second member."
-      zh: "先从菜单启动 n1，查看它的服务日志：它还需要另一个节点的一票。"
+      zh: "先从菜单启动 n1，再看服务日志，会发现还差另一个节点的一票。"
     - en: "The no-op entry is the first entry of the leader's term. Find it in the Raft log."
       zh: "空条目是 Leader 任期内的第一个条目，在 Raft 日志里找到它。"
   solution:

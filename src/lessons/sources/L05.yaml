@@ -3,7 +3,7 @@ chapter: 2
 minutes: 5
 summary:
   en: "After a leader crashes, a follower times out and a majority elects it, usually in 1 to 2 s. Nobody can win without the committed writes. A running leader can transfer leadership with no timeout."
-  zh: "Leader 宕机后，Follower 超时并由多数派选为新 Leader，通常需要 1 到 2 秒。缺少已提交写入的节点无法当选。Leader 还在运行时可以主动转移，不必等超时。"
+  zh: "Leader 宕机后，某个 Follower 会超时，再由多数派选为新 Leader，通常需要 1 到 2 秒。缺少已提交写入的节点无法当选。Leader 还在运行时可以主动转移，不必等超时。"
 scenario: {electionTimeouts: {1: [10, 15], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -38,7 +38,7 @@ steps:
   - expect: all(n => role(n) == follower) && !inFlight(MsgHeartbeat)
   - say:
       en: "Without heartbeats, the timers run down. Each has a *random length*, and n2’s is shorter."
-      zh: "心跳停了，计时器不再重置。它们的*时长是随机的*，n2 的更短。"
+      zh: "心跳停了，计时器不再重置。计时器的*时长是随机的*，n2 的更短。"
     of: stage
     draw: [+elapsed, -heartbeats, -timeouts]
   - until: leader() == n2
@@ -73,13 +73,13 @@ steps:
   - expect: vote(n3) == n2 && leader() == 0 && quorum() == 2
   - say:
       en: "n3 adopts term 2 and grants its vote. It saves both first: a member keeps its term, vote and log *on disk*."
-      zh: "n3 进入任期 2 并投出一票，响应前先把两者*落盘*。节点要持久化的是任期、投票和日志。"
+      zh: "n3 进入任期 2 并投出一票，响应前先把任期和投票*落盘*。节点要持久化的是任期、投票和日志。"
     of: stage
   - until: commit(n3) == 3
   - expect: leader() == n2 && all(n => kv(n, pet) == cat)
   - say:
       en: "Two votes of three make n2 the leader. It has `pet=cat`, a write that was committed before the crash."
-      zh: "n2 拿到 3 票中的 2 票，当选 Leader。宕机前已提交的写入 `pet=cat`，它也有。"
+      zh: "n2 拿到 3 票中的 2 票，当选 Leader。之前已提交的 `pet=cat` 也在 n2 的日志里。"
     of: stage
     draw: [-elapsed, -votes, +values]
   - say:
@@ -88,7 +88,7 @@ steps:
     of: stage
   - ask:
       en: "n1 crashed as the leader, and we will restart it. Which role and term will it have before any message reaches it?"
-      zh: "n1 宕机时还是 Leader。接下来重启它。在收到任何消息之前，它的角色和任期是什么？"
+      zh: "n1 宕机时还是 Leader。如果现在重启，在收到任何消息之前，n1 的角色和任期是什么？"
     id: roleAfterRestart
     of: stage
     draw: [-values]
@@ -105,7 +105,7 @@ steps:
       - text: {en: "A candidate in term 2", zh: "任期 2 的 Candidate"}
         why:
           en: "A former leader does not try to win its role back. Like any member, it first waits for its election timer."
-          zh: "原 Leader 不会急着夺回位置。它和别的节点一样，要等选举超时才会参选。"
+          zh: "原 Leader 不会急着夺回位置，而是和别的节点一样，要等选举超时才会参选。"
   - do: [start n1, wait 3ms]
   - expect: role(n1) == follower && term(n1) == 1
   - reveal:
@@ -123,12 +123,12 @@ steps:
   - expect: inFlight(MsgTimeoutNow) && leader() == n2
   - say:
       en: "A running leader can hand over with `etcdctl move-leader`. It sends one message to its successor: *TimeoutNow*."
-      zh: "运行中的 Leader 可以用 `etcdctl move-leader` 主动交接：它向接任者发一条 *TimeoutNow* 消息。"
+      zh: "运行中的 Leader 可以用 `etcdctl move-leader` 主动交接，做法是向接任者发一条 *TimeoutNow* 消息。"
     of: stage
     draw: [+elapsed, +votes]
   - ask:
       en: "n2 leads term 2, and has chosen n1 to succeed it. What does n1 do when this message arrives?"
-      zh: "n2 是任期 2 的 Leader，它指定 n1 接任。n1 收到这条消息后会怎么做？"
+      zh: "n2 是任期 2 的 Leader，现在指定 n1 接任。n1 收到这条消息后会怎么做？"
     id: afterTimeoutNow
     of: stage
     answers:
@@ -144,7 +144,7 @@ steps:
         isRight: true
         why:
           en: "n1 is a candidate in term 3. It skipped the timer and PreVote, but every leader needs a majority’s votes."
-          zh: "n1 成了任期 3 的 Candidate。它不用等超时，也跳过了 PreVote，但仍要拿到多数派的选票。"
+          zh: "n1 成了任期 3 的 Candidate，不用等超时，也跳过了 PreVote，但仍要拿到多数派的选票。"
   - until: inFlight(MsgVote)
   - do: wait 5ms
   - expect: role(n1) == candidate && term(n1) == 3 && inFlight(MsgVote) == 2

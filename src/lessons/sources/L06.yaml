@@ -15,7 +15,7 @@ steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
       en: "n1 leads a cluster of five. If it crashes, the election will begin with *PreVote*, a poll that changes nobody’s term or vote."
-      zh: "5 节点集群，Leader 是 n1。它宕机后，选举将从 *PreVote* 开始：这一步只是询问，不改变任期和投票记录。"
+      zh: "5 节点集群，Leader 是 n1。n1 宕机后，选举将从 *PreVote* 开始。这一步只是询问，不改变任期和投票记录。"
     of: stage
     draw: [links, roles, terms, votes, messageLabels]
     button: {en: "Crash n1", zh: "让 n1 宕机"}
@@ -23,7 +23,7 @@ steps:
   - expect: all(n => role(n) == follower)
   - say:
       en: "The rings are election timers. By chance, those of n2 and n5 will *expire together*."
-      zh: "圆环是选举计时器。碰巧，n2 和 n5 的将*同时到期*。"
+      zh: "圆环是选举计时器。n2 和 n5 的计时器碰巧会*同时到期*。"
     of: stage
     draw: [+timers]
   - ask:
@@ -44,7 +44,7 @@ steps:
       - text: {en: "Neither of them", zh: "两个都不会"}
         why:
           en: "They do not have to share four pre-votes: each member can say yes to both."
-          zh: "它们不必争这 4 票：每个节点都可以对两边都表示同意。"
+          zh: "两者不必争这 4 票，每个节点都可以对两边都表示同意。"
   - until: role(n2) == preCandidate && role(n5) == preCandidate
   - until: role(n2) == candidate && role(n5) == candidate
   - do: wait 7ms
@@ -54,7 +54,7 @@ steps:
   - expect: vote(n2) == n2 && vote(n5) == n5 && inFlight(MsgVote) >= 6
   - say:
       en: "n2 and n5 each vote for themselves. Each RequestVote carries term 2 and the sender’s id, *candidateId*."
-      zh: "n2 和 n5 各投自己一票。它们发出的 RequestVote 带着任期 2 和自己的 ID（*candidateId*）。"
+      zh: "n2 和 n5 各投自己一票，再发出 RequestVote，其中带着任期 2 和自己的 ID（*candidateId*）。"
     of: stage
   - ask:
       en: "n2 and n5 each reach one neighbour first, over a fast 12 ms link. Who wins term 2?"
@@ -77,7 +77,7 @@ steps:
   - expect: inFlight(MsgVoteResp) == 2
   - say:
       en: "n3 and n4 each vote for the nearer candidate: they save its id as *votedFor*, and reply with *voteGranted* true."
-      zh: "n3 和 n4 各自投给较近的 Candidate：把它的 ID 记入 *votedFor*，响应中的 *voteGranted* 为 true。"
+      zh: "n3 和 n4 各自投给较近的 Candidate，把对方的 ID 记入 *votedFor*，响应中的 *voteGranted* 为 true。"
     of: stage
   - until: inFlight(MsgVoteResp) == 0
   - expect: leader() == 0 && count(n => vote(n) == n2) == 2 && count(n => vote(n) == n5) == 2
@@ -132,7 +132,7 @@ challenge:
     zh: "连续制造两次选票瓜分，让任期 2 和 3 都没有 Leader。Follower 的菜单可以触发选举超时。"
   why:
     en: "You had to synchronize the timeouts twice. Raft has no limit on split votes; randomized timeouts only make a long series unlikely."
-    zh: "你两次让节点同时超时才做到。Raft 并不限制选票瓜分的次数，只是靠随机超时让它很难连续发生。"
+    zh: "你连续两次让节点同时超时，才得到这个结果。Raft 并不限制选票瓜分的次数，只是靠随机超时降低连续瓜分的概率。"
   scenario: {seed: 6, latency: 0.01, uneven: {}, electionTimeouts: {1: [10], 2: [16], 3: [17], 4: [18], 5: [19]}}
   draw: [links, roles, terms, timers, votes, messageLabels]
   steps:
@@ -157,4 +157,4 @@ challenge:
     - when: term(leader()) > 2
       text:
         en: "After one split vote, a single member timed out first and won. Trigger the timeouts again before that."
-        zh: "瓜分一次之后，有一个节点率先超时并当选了。要赶在这之前再让它们同时超时。"
+        zh: "瓜分一次之后，有一个节点率先超时并当选了。要赶在这之前再让各节点同时超时。"

@@ -35,12 +35,12 @@ steps:
   - expect: leader() == n1 && term(n1) == 1 && term(n3) == 5 && role(n3) == candidate
   - ask:
       en: "Each timeout has raised n3’s term, now to 5. What happens when n3 reconnects?"
-      zh: "n3 每超时一次，任期就加 1，现在已是 5。它恢复连接后会怎样？"
+      zh: "n3 每超时一次，任期就加 1，现在已是 5。恢复连接后会怎样？"
     id: higherTermReturns
     of: n3
     answers:
       - text: {en: "n3 takes over as the leader", zh: "n3 接任，成为 Leader"}
-        why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，别的节点不会投票给它。"}
+        why: {en: "n3 has missed a write, so nobody else votes for it.", zh: "n3 缺少一条写入，得不到别的节点的选票。"}
       - text: {en: "n1 steps down for a new election", zh: "n1 退位，集群重新选举"}
         isRight: true
         why: {en: "n1 has seen term 5, so it is now a follower. A response with a higher term deposes any leader.", zh: "n1 看到任期 5，变成了 Follower。Leader 只要在响应里看到更大的任期就会退位。"}
@@ -66,7 +66,7 @@ steps:
   - expect: last(n3) < last(n1) && last(n3) < last(n2)
   - say:
       en: "A high term does not make n3 the leader. It lacks entry 2, so nobody else votes for it."
-      zh: "任期大并不能让 n3 当选：它缺少条目 2，别的节点不会投票给它。"
+      zh: "n3 任期虽大，却缺少条目 2，得不到别的节点的选票，无法当选。"
     of: log
   - until: leader() > 0
   - do: wait 3ms
@@ -94,7 +94,7 @@ steps:
   - expect: kv(n1, pet) == cat && last(n3) < last(n1)
   - ask:
       en: "n3 has missed a write. Its link to n1 will now return briefly and fail again, several times. What happens?"
-      zh: "n3 错过了一次写入。接下来，它与 n1 的链路会反复短暂恢复又断开。结果会怎样？"
+      zh: "n3 错过了一次写入。接下来，n3 与 n1 之间的链路会时通时断。结果会怎样？"
     id: flakyLink
     of: stage
     draw: [+values]
@@ -103,7 +103,7 @@ steps:
         why: {en: "Whenever the link works, n3's higher term reaches n1.", zh: "链路每恢复一次，n3 更大的任期就会传到 n1。"}
       - text: {en: "n1 steps down again and again", zh: "n1 一次又一次退位"}
         isRight: true
-        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (hollow bar) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（空心条），每次都用更大的任期迫使它退位。"}
+        why: {en: "On the timeline, n1 led three times (solid bars). Each time, the higher term of candidate n3 (hollow bar) deposed it.", zh: "时间线上的三段实心条是 n1 在任的时间。n3 一直在参选（空心条），每次都用更大的任期迫使 n1 退位。"}
       - text: {en: "n3 takes over as the leader", zh: "n3 取代 n1"}
         why:
           en: "While n2 hears from a leader, it ignores n3's requests. After that, n3's log is too old."
@@ -177,7 +177,7 @@ steps:
   - expect: ok(w2) && waits(r)
   - say:
       en: "A cut link still hurts. The writer gets OK, but the reader waits: its member cannot reach the leader."
-      zh: "链路断开仍有代价：写入方收到了 OK，读取方却只能等待，因为它连的节点与 Leader 失联了。"
+      zh: "链路断开仍有代价：写入方收到了 OK，读取方却只能等待，因为所连的节点与 Leader 失联了。"
     of: stage
     draw: [+clients, +values, -votes]
     button: {en: "Restore the link", zh: "恢复链路"}

@@ -15,13 +15,13 @@ scenario:
 steps:
   - say:
       en: "Each cell shows its entry’s term. n1 led term 1, then n2 led term 2. From entry 3 on, nothing was replicated."
-      zh: "格子里的数字是条目的任期。n1、n2 先后是任期 1、2 的 Leader，从条目 3 起都没能复制出去。"
+      zh: "格子里的数字是条目的任期。n1、n2 先后是任期 1、2 的 Leader，各自从条目 3 起的日志都没能复制出去。"
     of: log
     draw: [links, roles, terms, log, commit, messageLabels]
   - expect: leader() == 0 && terms(n2) == 112 && terms(n3) == 11
   - say:
       en: "Nobody leads now. Voters refuse a less *up-to-date* log: n2 would refuse n3, whose last entry is from an earlier leader."
-      zh: "现在没有 Leader。节点不投票给日志*比自己旧*的一方：n2 会拒绝 n3，因为后者的末尾条目出自更早的 Leader。"
+      zh: "现在没有 Leader。节点不投票给日志*比自己旧*的一方：n2 会拒绝 n3，因为 n3 的末尾条目出自更早的 Leader。"
     of: log
     button: {en: "Crash n3", zh: "让 n3 宕机"}
   - do: [stop n3, wait 20ms]
@@ -42,7 +42,7 @@ steps:
         isRight: true
         why:
           en: "n2’s own PreVote is granted: its entry 3 has the higher term. Voters compare last entries by term, and only then by index."
-          zh: "n2 自己的 PreVote 则通过了：它的条目 3 任期更大。投票时比较末尾条目，先比任期，再比索引。"
+          zh: "n2 的条目 3 任期更大，所以 n2 的 PreVote 通过了。投票时比较末尾条目，先比任期，再比索引。"
   - until: role(n1) == preCandidate
   - until: inFlight(MsgPreVoteResp)
   - do: wait 20ms
@@ -71,7 +71,7 @@ steps:
   - expect: vote(n1) == n2 && leader() == 0
   - say:
       en: "A candidate’s log must be *at least as up-to-date* as the voter’s. n1’s entry 4 has only term 1, so n1 votes yes."
-      zh: "Candidate 的日志必须*至少和投票者的一样新*。n1 末尾的条目 4 只是任期 1 的，所以它投了赞成票。"
+      zh: "Candidate 的日志必须*至少和投票者的一样新*。n1 末尾的条目 4 只是任期 1 的，所以 n1 同意投票。"
     of: stage
   - ask:
       en: "n2 is about to lead term 3. Its entry 3, of term 2, was never committed. What does n2 do with it?"
@@ -100,7 +100,7 @@ steps:
   - expect: terms(n1) == 1111 && terms(n2) == 1123 && commit(n1) == 2
   - say:
       en: "n1’s entries 3 and 4 conflict with the leader’s. They were never committed, so no client got an OK."
-      zh: "n1 的条目 3、4 与 Leader 的冲突。它们从未提交，所以没有客户端收到过 OK。"
+      zh: "n1 的条目 3、4 与 Leader 的冲突。这两个条目从未提交，所以没有客户端收到过 OK。"
     of: log
   - until: all(n => commit(n) == 4)
   - expect: all(n => terms(n) == 1123) && last(n3) == 2
@@ -113,7 +113,7 @@ steps:
   - expect: term(n3) == 3 && role(n3) == follower && last(n3) == 2
   - say:
       en: "n3 is back, but lacks the committed entries 3 and 4. Could it win, and erase them?"
-      zh: "n3 已重启，但缺少已提交的条目 3、4。它会不会当选，再把它们抹掉？"
+      zh: "n3 已重启，但缺少已提交的条目 3、4。n3 会不会当选，再抹掉这两个条目？"
     of: stage
     button: {en: "Let n3 time out", zh: "让 n3 选举超时"}
   - do: timeout n3
@@ -122,7 +122,7 @@ steps:
   - expect: role(n3) == preCandidate && term(n3) == term(n1) && role(n1) == follower
   - say:
       en: "No: n1 has entries 3 and 4, so it refuses. Every majority includes a member that has them."
-      zh: "不会：n1 存有条目 3、4，所以拒绝了它。任何多数派里，都至少有一个节点存有它们。"
+      zh: "不会。n1 存有条目 3、4，所以拒绝投票。任何多数派里都至少有一个这样的节点。"
     of: stage
     draw: [+votes]
   - until: leader() == n1 && commit(n3) == 5
@@ -161,7 +161,7 @@ steps:
       - text: {en: "n3 wins, and two members refuse", zh: "n3 当选，有两个节点拒绝"}
         why:
           en: "n2 has an equal log, and n4’s longer log ends with a lower term. Both vote yes, as n5 does."
-          zh: "n2 的日志和 n3 的一样新；n4 的虽长，末尾任期却更小。它们和 n5 都会投赞成票。"
+          zh: "n2 的日志和 n3 的一样新；n4 的虽长，末尾任期却更小。这两个节点和 n5 都会同意。"
       - text: {en: "n3 wins, and one member refuses", zh: "n3 当选，只有一个节点拒绝"}
         isRight: true
         why:
@@ -177,7 +177,7 @@ steps:
   - expect: all(n => terms(n) == 123)
   - say:
       en: "n1’s old entry 3 is overwritten, but it was never committed. A winner has every *committed* entry, but can lack others."
-      zh: "n1 原来的条目 3 被覆盖了，不过它从未提交。选举限制只保证当选者拥有全部*已提交*的条目。"
+      zh: "n1 原来的条目 3 从未提交，现在被覆盖了。选举限制只保证当选者拥有全部*已提交*的条目。"
     of: log
     draw: [-votes]
 challenge:
@@ -186,7 +186,7 @@ challenge:
     zh: "n1 被隔离，日志很长。让日志比另外两个节点都短的节点当选。"
   why:
     en: "The shortest log won: its last entry has a higher term than that of its voter. The longer logs had only uncommitted entries to lose."
-    zh: "最短的日志胜出：它最后一个条目的任期比投票者的大。较长的日志里多出来的，都是未提交的条目。"
+    zh: "日志最短的节点当选了，因为它末尾条目的任期比投票者的大。较长的日志里多出来的，都是未提交的条目。"
   scenario: {logs: {}, uneven: {}, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   draw: [links, roles, terms, log, commit, internalEntries, votes, messageLabels]
   steps:

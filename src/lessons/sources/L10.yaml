@@ -52,7 +52,7 @@ steps:
   - expect: count(n => termAt(n, 2) == 2) == 3 && commit(n1) == 1
   - ask:
       en: "Entry 2 of term 2 is on n1, n2 and n3. Next, n1 will crash, and the two stopped members will restart. Can the entry be lost?"
-      zh: "任期 2 的条目 2 已在 n1、n2、n3 上。接下来让 n1 宕机，再重启未运行的两个节点。这个条目会丢失吗？"
+      zh: "任期 2 的条目 2 已在 n1、n2、n3 上。接下来让 n1 宕机，再重启另外两个宕机的节点。这个条目会丢失吗？"
     id: onMajority
     of: log
     draw: [-appends]
@@ -60,7 +60,7 @@ steps:
       - text: {en: "No, three of five members have it", zh: "不会，5 个节点中有 3 个存了它"}
         why:
           en: "A majority had it, but that did not keep n5 from being elected."
-          zh: "多数派存了它，却没能阻止 n5 当选。"
+          zh: "多数派存有这个条目，也没能阻止 n5 当选。"
       - text: {en: "Yes, but only if three disks fail", zh: "会，但前提是三块磁盘都损坏"}
         why:
           en: "No disk failed: followers overwrite entries that conflict with the leader’s."
@@ -88,7 +88,7 @@ steps:
     draw: [-votes]
   - say:
       en: "n1 never committed its entry 2, so no client got an OK for the lost write. This is the Raft paper’s Figure 8(d)."
-      zh: "n1 从未提交它的条目 2，所以这条丢失的写入没有返回过 OK。这就是 Raft 论文图 8 的 (d)。"
+      zh: "n1 从未提交它的条目 2，所以这条写入虽然丢了，却从未返回过 OK。这就是 Raft 论文图 8 的 (d)。"
     of: log
 
   - scene: {}
@@ -101,7 +101,7 @@ steps:
     of: log
   - say:
       en: "Entry 2 is from an older term, so a majority is not enough. n1’s commit bar stays before it."
-      zh: "条目 2 属于旧任期，光复制到多数派还不够，所以 n1 的 commit index（竖线）停在它之前。"
+      zh: "条目 2 属于旧任期，光复制到多数派还不够，所以 n1 的 commit index（竖线）还停在前面。"
     of: log
   - do: wait 5ms
   - expect: last(n3) == 2 && inFlight(MsgApp)
@@ -124,7 +124,7 @@ steps:
       - text: {en: "Neither, until n5 is repaired", zh: "都不提交，先等 n5 修复"}
         why:
           en: "n1 need not wait for stopped members. For an entry of its own term, three of five are enough."
-          zh: "n1 不必等未运行的节点。当前任期的条目，5 个节点中有 3 个存了就够。"
+          zh: "n1 不必等宕机的节点。当前任期的条目，5 个节点中有 3 个存了就够。"
   - until: match(n1, n3) == 3
   - expect: commit(n1) == 3 && count(n => terms(n) == 124) == 3
   - reveal:
@@ -137,23 +137,23 @@ steps:
     of: log
   - ask:
       en: "The leader will crash again, and the two stopped members will restart. Which other members will grant n5 a pre-vote?"
-      zh: "接下来再让 Leader 宕机，并重启未运行的两个节点。n5 将发起 PreVote，其他节点中谁会同意？"
+      zh: "接下来再让 Leader 宕机，并重启另外两个宕机的节点。n5 将发起 PreVote，其他节点中谁会同意？"
     id: votesAfterCommit
     of: log
     answers:
       - text: {en: "n3 and n4", zh: "n3 和 n4"}
         why:
           en: "n3 did last time, when its log ended in term 2. Now it ends in term 4, which beats n5’s term 3."
-          zh: "上次 n3 同意，是因为它最后的条目属于任期 2。现在是任期 4，比 n5 的任期 3 新。"
+          zh: "上次 n3 同意，是因为它最后的条目属于任期 2。现在末尾已是任期 4 的条目，比 n5 的任期 3 新。"
       - text: {en: "n4 alone", zh: "只有 n4"}
         isRight: true
         why:
           en: "n2 and n3 reject it: their entry 3, of term 4, is newer. Two of five cannot elect a leader."
-          zh: "n2 和 n3 都拒绝：它们的条目 3 属于任期 4，比对方的新。5 票中只得 2 票，无法当选。"
+          zh: "n2 和 n3 都拒绝：它们的条目 3 属于任期 4，比对方的新。只拿到 2 票，不够当选。"
       - text: {en: "None of them", zh: "没有节点同意"}
         why:
           en: "n4 does not know what has been committed. It compares n5’s log only with its own, which is older."
-          zh: "n4 不知道哪些条目已提交。它只比较双方的日志，而 n5 的比它的新。"
+          zh: "n4 不知道哪些条目已提交。投票只比较双方的日志，而 n5 的比 n4 的新。"
   - do: [isolate n1, stop n1, wait 100ms, heal all, start n4, start n5]
   - until: role(n5) == preCandidate && term(n5) == 4
   - until: inFlight(MsgPreVoteResp) == 3
@@ -171,7 +171,7 @@ steps:
     of: log
     draw: [-votes]
 challenge:
-  text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 未运行，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
+  text: {en: "n5 is down and n4 is isolated. Get entry 2 committed without n3 receiving the no-op entry.", zh: "n5 宕机，n4 被隔离。请在 n3 收不到空条目的情况下，让条目 2 提交。"}
   why:
     en: "The entry of term 4 reached a majority without n3, and committing it also committed entry 2."
     zh: "任期 4 的条目不经过 n3 也达到了多数派，条目 2 随它一并提交。"

@@ -39,7 +39,7 @@ steps:
   - expect: all(n => terms(n) == 12 && kv(n, pet) == '')
   - say:
       en: "The no-op has overwritten entry 2 on n1. Losing Alice’s write is allowed: it was never committed."
-      zh: "n1 的条目 2 被空条目覆盖，Alice 的写入丢了。这不违反保证：它从未提交。"
+      zh: "n1 的条目 2 被空条目覆盖，Alice 的写入丢了。这条写入从未提交，所以不违反保证。"
     of: log
 
   - scene: {}
@@ -51,7 +51,7 @@ steps:
     of: stage
   - ask:
       en: "Alice will send `put pet cat` to n1, and n2 will save it too. While n1 leads, who will commit it?"
-      zh: "Alice 将向 n1 发送 `put pet cat`，n2 也会保存它。n1 在任期间，谁会提交它？"
+      zh: "Alice 将向 n1 发送 `put pet cat`，n2 也会存下这条写入。n1 在任期间，谁会提交？"
     id: lostReply
     of: stage
     answers:
@@ -82,7 +82,7 @@ steps:
   - expect: failed(second) && role(n3) == follower && last(n2) == 2 && last(n3) == 1
   - ask:
       en: "n1 has crashed, and Alice got the same error. n2 has `pet=cat`, but n3 will time out first. What will become of the write?"
-      zh: "n1 宕机了，Alice 收到同样的报错。n2 存有 `pet=cat`，但 n3 会先选举超时。这条写入最终会怎样？"
+      zh: "n1 宕机了，Alice 收到同样的报错。n2 存有 `pet=cat`，但 n3 的选举计时器会先到期。这条写入最终会怎样？"
     id: sameError
     of: log
     draw: [-replies, +timers]
@@ -105,7 +105,7 @@ steps:
   - expect: role(n3) == preCandidate && role(n2) == follower
   - say:
       en: "n3 asks both others for a pre-vote. One is down, and n2 rejects it: n3’s log lacks entry 2."
-      zh: "n3 向另外两个节点发出 PreVote：一个未运行，n2 则拒绝了它，因为 n3 缺少条目 2。"
+      zh: "n3 向另外两个节点发出 PreVote，可是一个已经宕机，n2 又因 n3 缺少条目 2 而拒绝。"
     of: stage
     draw: [-timers, -clients, +votes]
   - until: all(n => applied(n) == 3)
@@ -157,7 +157,7 @@ challenge:
     zh: "让一条 `x` 的写入经历两次 Leader 切换后才提交。右键或长按链路，可以只切断一个方向。"
   why:
     en: "Each new leader had the entry in its log, and the last one committed it."
-    zh: "每一任新 Leader 的日志里都有这条写入，最后一任提交了它。"
+    zh: "每一任新 Leader 的日志里都有这条写入，最终由最后一任提交。"
   draw: [links, roles, terms, clients, log, commit, internalEntries, appends, replies, votes, timeline]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -168,9 +168,9 @@ challenge:
   limit: 5m
   hints:
     - en: "Cut links first, so that the entry reaches one follower but its acknowledgement is dropped."
-      zh: "先切断链路：让条目到达一个 Follower，但它的确认丢失。"
+      zh: "先切断链路，让条目能到达一个 Follower，确认却传不回来。"
     - en: "A new leader commits an inherited entry together with its no-op. Pause as soon as it is elected, and isolate it."
-      zh: "新 Leader 会随空条目一并提交它继承的条目。它一当选就暂停，并把它隔离。"
+      zh: "新 Leader 会随空条目一并提交它继承的条目。新 Leader 一当选，就暂停播放并将其隔离。"
   solution:
     - do:
         - cut 1>3 2>1

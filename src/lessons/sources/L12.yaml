@@ -20,7 +20,7 @@ steps:
   - expect: leader() == n1
   - ask:
       en: "n1 is still the leader, but can reach only n2. What happens to `put pet dog` on n1?"
-      zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时向 n1 发送 `put pet dog` 会怎样？"
+      zh: "n1 仍是 Leader，但只能与 n2 通信。此时向 n1 发送 `put pet dog` 会怎样？"
     id: minorityPut
     of: n1
     answers:
@@ -105,7 +105,7 @@ steps:
       - text: {en: "Alice’s, with any order of timeouts", zh: "Alice 的，无论谁先超时"}
         why:
           en: "Two of the three have it, but copies are not votes. A winner needs n3’s vote, and n3’s log is more up-to-date."
-          zh: "3 个节点中有 2 个存了它，但副本不等于选票。当选需要 n3 的一票，而 n3 的日志比它们的新。"
+          zh: "3 个节点中有 2 个存了这条写入，但副本不等于选票。当选需要 n3 的一票，而 n3 的日志最新。"
       - text: {en: "That of the first member to time out", zh: "先超时的节点存的那条"}
         why:
           en: "n1 or n2 can ask first, but a quorum of five is still three, and n3 refuses them."
@@ -114,7 +114,7 @@ steps:
         isRight: true
         why:
           en: "Only n3 can get all three votes, because its log ended in term 2. It has overwritten entry 3 on n1 and n2."
-          zh: "只有 n3 的日志以任期 2 结尾，也只有它能拿到全部 3 票。它覆盖了 n1 和 n2 的条目 3。"
+          zh: "只有 n3 的日志以任期 2 结尾，也只有 n3 能拿到全部 3 票，当选后覆盖了 n1 和 n2 的条目 3。"
   - do: ["stop n4,n5", wait 20ms, heal all, timeout n1]
   - until: all(n => commit(n) == 5)
   - expect: leader() == n3 && leaders() == 1 && all(n => termAt(n, 3) == 2 && kv(n, pet) == fish)
@@ -122,12 +122,12 @@ steps:
     of: log
   - say:
       en: "The committed `pet=fish` is in every log. Losing Alice’s write violates no guarantee: it was never committed."
-      zh: "已提交的 `pet=fish` 在每份日志里都有。Alice 的写入丢了，但这不违反保证：它从未提交。"
+      zh: "已提交的 `pet=fish` 在每份日志里都有。Alice 的写入丢了，但这条写入从未提交，所以不违反保证。"
     of: log
 challenge:
   text:
     en: "Partition the cluster for three seconds, and keep n1 the leader. A member's menu can isolate it."
-    zh: "制造 3 秒的网络分区，并让 n1 一直是 Leader。在节点的菜单里可以隔离它。"
+    zh: "制造 3 秒的网络分区，并让 n1 一直是 Leader。节点的菜单里有“隔离”。"
   why:
     en: "The leader is on the majority side, so no election starts there. PreVote keeps the minority side from increasing its term."
     zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过 PreVote，任期也不会增加。"
@@ -156,4 +156,4 @@ challenge:
     - when: parted() > 0 && leader() != n1
       text:
         en: "n1 lost contact with a majority, and is no longer the leader. Start over: which side does it need to be on?"
-        zh: "n1 曾与多数派失联，已不再是 Leader。请重新开始：它应该留在哪一侧？"
+        zh: "n1 曾与多数派失联，已不再是 Leader。请重新开始，想想 n1 应该留在哪一侧。"

@@ -12,7 +12,7 @@ steps:
   - expect: ok(cat) && all(n => commit(n) == 2)
   - say:
       en: "Of two clients, Alice writes first: `pet=cat` is committed, and she gets OK. Next, the power will fail."
-      zh: "两个客户端中，Alice 先写入：`pet=cat` 已提交，她收到了 OK。接下来，节点陆续断电。"
+      zh: "两个客户端中，Alice 先写入 `pet=cat`，提交后收到了 OK。接下来，节点陆续断电。"
     of: log
     draw: [links, roles, terms, clients, log, internalEntries, commit]
     button: {en: "Crash n2 and n3", zh: "让 n2 和 n3 宕机"}
@@ -50,7 +50,7 @@ steps:
       - text: {en: "Roll it back, out of its log", zh: "回滚，从日志里删除"}
         why:
           en: "For all n1 knows, the others got the entry and have committed it, so n1 cannot just drop it."
-          zh: "n1 无从知道其他节点是否已收到并提交了它，所以不能擅自删除。"
+          zh: "n1 无从知道其他节点是否已收到并提交了这个条目，所以不能擅自删除。"
   - do: ["start n1,n2,n3", wait 50ms]
   - expect: all(n => role(n) == follower && term(n) == 1) && last(n1) == 3 && applied(n1) == 2 && kv(n1, pet) == cat
   - reveal:
@@ -103,12 +103,12 @@ steps:
   - expect: last(n1) == 3 && last(n2) == 2
   - say:
       en: "We *rewind* to the outage. All three members are down, and `pet=dog` is on n1 alone."
-      zh: "现在*倒回*断电的那一刻：3 个节点都未运行，`pet=dog` 只在 n1 上。"
+      zh: "现在*倒回*断电的那一刻：3 个节点都已宕机，`pet=dog` 只在 n1 上。"
     of: log
     draw: [-values, +clients]
   - ask:
       en: "This time we want `pet=dog` to be committed, no matter who times out first. Which restart guarantees that?"
-      zh: "这次我们希望无论谁先选举超时，`pet=dog` 都能提交。怎样重启才能保证这一点？"
+      zh: "这次我们希望无论谁先超时，`pet=dog` 都能提交。怎样重启才能保证这一点？"
     id: restartThatKeepsWrite
     of: log
     answers:
@@ -124,7 +124,7 @@ steps:
         isRight: true
         why:
           en: "n2 timed out first, but it lacked entry 3, so n1 refused it. Only n1 could win, and it has committed `dog`."
-          zh: "n2 先超时，但它缺少条目 3，被 n1 拒绝。能当选的只有 n1，它提交了 `dog`。"
+          zh: "n2 先超时，但它缺少条目 3，被 n1 拒绝。只有 n1 能当选，`dog` 随之提交。"
   - do: start n1,n2
   - until: role(n2) == preCandidate
   - do: wait 50ms
@@ -168,7 +168,7 @@ challenge:
     zh: "n3 宕机期间，x=1 已返回 OK。只用宕机和重启，试试能否让它丢失。"
   why:
     en: "x=1 was on two of three disks before its OK. Every majority includes one of them, and that member votes only for a log that has x=1."
-    zh: "返回 OK 之前，x=1 已在 2 个节点上落盘。任何多数派都包含其中至少一个，而它只会投票给含有 x=1 的日志。"
+    zh: "返回 OK 之前，x=1 已在 2 个节点上落盘。任何多数派都包含其中至少一个，而这个节点只会投票给日志里有 x=1 的节点。"
   draw: [links, roles, terms, values, log, commit, internalEntries, votes]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -197,4 +197,4 @@ challenge:
     - when: role(n3) != stopped && kv(n3, x) == 1
       text:
         en: "n3 has copied x=1 from the leader, so now every disk has it. Does it survive if all three crash and restart?"
-        zh: "n3 已从 Leader 同步到 x=1，现在每个节点都有它了。3 个节点全部宕机再重启，它还在吗？"
+        zh: "n3 已追上日志，现在每个节点都有 x=1。3 个节点全部宕机再重启，x=1 还在吗？"

@@ -21,14 +21,14 @@ steps:
   - expect: commit(n1) == 3 && last(n2) == 3
   - say:
       en: "`x=new` is in two of three logs, a majority. The leader commits it, and Alice gets OK."
-      zh: "`x=new` 已写入 2 个节点的日志，达到多数派。Leader 提交它，Alice 收到 OK。"
+      zh: "`x=new` 已写入 2 个节点的日志，达到多数派。Leader 随即提交，Alice 收到 OK。"
     of: stage
     draw: [+clients]
   - do: wait 4ms
   - expect: kv(n1, x) == new && kv(n2, x) == old && inFlight(MsgApp)
   - say:
       en: "n2 has entry 3, but its store keeps `old` until this message tells it of the commit."
-      zh: "n2 已有条目 3，但在收到这条提交通知之前，它存储的值仍是 `old`。"
+      zh: "n2 已存下条目 3，但收到这条提交通知之前，存储里的值仍是 `old`。"
     of: stage
     draw: [-clients, +appends, +messageLabels]
   - do: wait 70ms
@@ -71,7 +71,7 @@ steps:
     of: stage
   - say:
       en: "Bob’s read is *linearizable*: it must see every write that finished before it began. So he waits."
-      zh: "Bob 用的是*线性一致读*：必须看到在它开始前完成的所有写入，所以他还在等。"
+      zh: "Bob 用的是*线性一致读*，必须看到此前完成的所有写入，所以他还在等。"
     of: stage
     button: {en: "Reconnect n3", zh: "恢复 n3 的网络"}
   - do: rejoin n3
@@ -79,7 +79,7 @@ steps:
   - expect: waits(plain)
   - ask:
       en: "n3 is reconnected and now stores `new`, yet Bob still waits. What will n3 find out before it answers him?"
-      zh: "n3 已恢复连接并同步到 `new`，Bob 却还在等。返回结果之前，n3 还要弄清什么？"
+      zh: "n3 已恢复连接，值也变成了 `new`，Bob 却还在等。返回结果之前，n3 还要弄清什么？"
     id: beforeLinearizableRead
     of: stage
     answers:
@@ -107,7 +107,7 @@ steps:
   - expect: commit(n1) == 3 && applied(n3) == 3 && inFlight(MsgReadIndexResp)
   - say:
       en: "The leader replies that it has committed up to entry 3. n3 has applied that entry, so it may answer Bob."
-      zh: "Leader 告知：已提交到条目 3。n3 已应用这个条目，可以响应 Bob 了。"
+      zh: "Leader 的响应是已提交到条目 3。n3 已应用这个条目，可以响应 Bob 了。"
     of: stage
     draw: [+replies]
   - until: ok(plain)
@@ -141,7 +141,7 @@ steps:
   - expect: role(n1) == leader && term(n1) == 1
   - ask:
       en: "Alice got OK for `new`. Carol will now send n1 a serializable get, which it handles alone. What does she get?"
-      zh: "Alice 写入 `new`，收到了 OK。Carol 接着向 n1 发起串行化读，由它独自处理。她会读到什么？"
+      zh: "Alice 写入 `new`，收到了 OK。Carol 接着向 n1 发起串行化读，n1 不会询问其他节点。她会读到什么？"
     id: localRead
     of: n1
     draw: [+clients, -values]

@@ -4,7 +4,7 @@ minutes: 7
 clients: {alice: Alice, bob: Bob}
 summary:
   en: "A txn compares and writes in one step, which decides between competing clients and makes retries safe. At the prompt, `txn…` opens a form for one."
-  zh: "事务把比较和写入合成一步，既能裁决竞争，也能保证重试幂等。在命令行点 `txn…`，可以用表单填写事务。"
+  zh: "事务把比较和写入合成一步，既能决定并发时谁成功，也能保证重试幂等。在命令行点 `txn…`，可以用表单填写事务。"
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
@@ -92,7 +92,7 @@ steps:
       - text: {en: "It waits until Alice deletes the key", zh: "阻塞，直到 Alice 删除 key"}
         why:
           en: "Alice’s txn is over, and blocks nothing. It left only an ordinary key."
-          zh: "Alice 的事务已经结束，不会阻塞任何请求，它只留下了一个普通的 key。"
+          zh: "Alice 的事务已经结束，不会阻塞任何请求，只留下了一个普通的 key。"
       - text: {en: "It replaces Alice’s value at once", zh: "成功，覆盖 Alice 的值"}
         isRight: true
         why:
@@ -144,7 +144,7 @@ steps:
   - until: leader() == n2 && all(n => kv(n, order) == paid)
   - say:
       en: "The txn had reached n2, which now leads and commits it: `order` is `paid`. Nobody tells Alice."
-      zh: "事务此前已复制到 n2，它当选后提交了事务：`order` 变为 `paid`，但 Alice 并不知道。"
+      zh: "事务此前已复制到 n2。n2 当选后提交了事务，`order` 变为 `paid`，但 Alice 并不知道。"
     show: {view: store, command: a1}
     button: {en: "Bob ships the order", zh: "Bob 发货"}
   - do: [b1 = bob@n3$ put order shipped, wait 150ms]
@@ -174,7 +174,7 @@ steps:
       - text: {en: "`paid`: to etcd it is a new request", zh: "`paid`：etcd 把它当作新请求"}
         why:
           en: "It is new, and a plain put would undo Bob's change. The compare prevents that."
-          zh: "它确实是新请求，换成普通 put 就会覆盖 Bob 的修改；但条件挡住了它。"
+          zh: "这确实是新请求，换成普通 put 就会覆盖 Bob 的修改，但事务有条件把关。"
       - text: {en: "`shipped`: etcd detects the duplicate", zh: "`shipped`：etcd 能识别重复请求"}
         why:
           en: "etcd does not deduplicate requests. The retry gets a log entry of its own."
@@ -190,7 +190,7 @@ steps:
     show: {view: store, command: a2}
   - say:
       en: "The retry did no harm. But FAILURE does not tell Alice whether her payment took effect."
-      zh: "重试没有造成损害。但仅凭 FAILURE，Alice 无法判断之前的付款是否生效。"
+      zh: "重试没有改坏数据。但仅凭 FAILURE，Alice 无法判断之前的付款是否生效。"
     show: {view: store, command: a2}
     button: {en: "Alice closes the order", zh: "Alice 关闭订单"}
   - do: |
@@ -206,7 +206,7 @@ steps:
   - expect: mod(n2, order) == 5 && create(n2, '/req/41') == 5
   - say:
       en: "Alice’s next txn has a key of its own, `/req/41`. If that key is absent, the txn both creates it and closes the order."
-      zh: "Alice 的下一个事务有个专属的 key：`/req/41`。只有它不存在时，事务才会创建它并关闭订单。"
+      zh: "Alice 的下一个事务有个专属的 key：`/req/41`。仅当这个 key 不存在时，事务才会创建它并关闭订单。"
     show: {view: store, command: t1}
     draw: [-modRevisions]
   - ask:
@@ -251,7 +251,7 @@ challenge:
     zh: "用一个 `txn…`{prompt} 把 `order` 改为 `paid`，并创建 `/req/42`。再原样发一次：这次不能改动任何数据。"
   why:
     en: "The request's key is written atomically with the order, so it exists exactly if the request counted. A retry that checks it is idempotent."
-    zh: "请求的 key 与订单是原子写入的：它存在，就说明这次请求已生效。重试时先检查它，就能保证幂等。"
+    zh: "请求的 key 与订单是原子写入的，key 存在就说明请求已生效。重试时先检查这个 key，就能保证幂等。"
   show: store
   draw: [links, roles, clients, storeDetails]
   steps:

@@ -22,7 +22,7 @@ steps:
   - expect: rev(n1) == 3 && mod(n1, pet) == 2
   - say:
       en: "Another key, `toy`, advances the same counter to revision 3. Each bar grows while its value is current."
-      zh: "换一个 key 写入 `toy`，计数照样加 1，到了 revision 3。值只要没变，它的色条就一直向右延长。"
+      zh: "再写入另一个 key `toy`，计数照样加 1，到了 revision 3。只要值没变，色条就一直向右延长。"
     show: store
     button: "`put pet dog`"
   - do: [alice@n1$ put pet dog, wait 30ms]
@@ -62,7 +62,7 @@ steps:
   - expect: rev(n1) == 5 && ver(n1, pet) == 0
   - say:
       en: "Deleting `pet` is a change too: it takes revision 5, where the bar of `dog` ends."
-      zh: "删除 `pet` 也是一次修改：它占用了 revision 5，`dog` 的色条到此结束。"
+      zh: "删除 `pet` 也是一次修改，占用了 revision 5，`dog` 的色条到此结束。"
     show: store
     button: "`put pet fish`"
   - do: [alice@n1$ put pet fish, wait 30ms]

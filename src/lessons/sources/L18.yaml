@@ -1,10 +1,10 @@
 title: {en: "/cron/jobs: prefixes and watches", zh: "/cron/jobs：前缀查询与 watch"}
 chapter: 5
 minutes: 5
-clients: {alice: Alice, app: {en: "App", zh: "应用"}}
+clients: {alice: Alice, app: {en: "App", zh: "应用程序"}}
 summary:
   en: "A prefix selects a range of sorted keys. A watch delivers changes in order and resumes after a crash, so etcd suits distributing configuration."
-  zh: "key 按序排列，前缀选中其中连续的一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
+  zh: "key 按序排列，前缀相同的 key 连成一段。watch 按顺序推送变化，节点宕机后还能续传，所以 etcd 适合做配置分发。"
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => applied(n) >= 8)
@@ -12,7 +12,7 @@ steps:
   - expect: all(n => keys(n, '/cron/jobs/') == 2)
   - say:
       en: "Alice has stored two jobs, one key each. An app runs such *cron* jobs at set times."
-      zh: "Alice 写入了两个 job，各占一个 key。应用负责按时执行这些定时任务（*cron* job）。"
+      zh: "Alice 写入了两个 job，各占一个 key。应用程序负责按时执行这些定时任务（*cron* job）。"
     show: store
     draw: [links, roles, clients]
   - ask:
@@ -25,7 +25,7 @@ steps:
         isRight: true
         why:
           en: "The app finds no key that is exactly `/cron/jobs`. A slash is an ordinary character."
-          zh: "应用什么也没查到：没有哪个 key 恰好是 `/cron/jobs`，斜杠只是普通字符。"
+          zh: "应用程序什么也没查到：没有哪个 key 恰好是 `/cron/jobs`，斜杠只是普通字符。"
       - text: {en: "Both jobs, with their values", zh: "两个 job 及其值"}
         why:
           en: "That needs `--prefix`."
@@ -50,18 +50,18 @@ steps:
   - expect: waits(w) && prints(w) == '' && rev(n2) == 3
   - say:
       en: "The app opens a *watch* on n2. It waits for changes to any key in that range, existing or new, from the next revision on."
-      zh: "应用在 n2 上创建了一个 *watch*，从下一个 revision 起监听这个范围内的所有 key，包括以后新建的。"
+      zh: "应用程序在 n2 上创建了一个 *watch*，从下一个 revision 起监听这个范围内的所有 key，包括以后新建的。"
     show: {view: store, command: w}
     button: {en: "Change job2", zh: "修改 job2"}
   - do: [alice@n1$ put /cron/jobs/job2 email, wait 100ms]
   - expect: prints(w) == 'PUT /cron/jobs/job2 email'
   - say:
       en: "job2 changes, and the app receives an *event*, the filled dot, without asking again. An event is a PUT or DELETE of one key."
-      zh: "job2 一变，应用就收到一个*事件*（实心点），不用轮询。每个事件对应一个 key 的 PUT 或 DELETE。"
+      zh: "job2 一变，应用程序就收到一个*事件*（实心点），不用轮询。每个事件对应一个 key 的 PUT 或 DELETE。"
     show: {view: store, command: w}
   - ask:
       en: "Alice will delete both jobs with one atomic request, `del /cron/jobs/ --prefix`. What will the app’s watch receive?"
-      zh: "Alice 要用一个原子请求 `del /cron/jobs/ --prefix` 删掉两个 job。应用的 watch 会收到什么？"
+      zh: "Alice 要用一个原子请求 `del /cron/jobs/ --prefix` 删掉两个 job。应用程序的 watch 会收到什么？"
     id: deleteOfWatchedPrefix
     show: {view: store, command: w}
     answers:
@@ -84,11 +84,11 @@ steps:
     show: {view: store, command: w}
   - say:
       en: "Events arrive in order, and each carries its revision. The range is empty after revision 5, but the watch stays open."
-      zh: "事件按顺序到达，各自带着 revision。revision 5 之后范围空了，但 watch 仍在继续。"
+      zh: "事件按顺序到达，各自带着 revision。revision 5 之后，这个范围里没有 key 了，但 watch 仍在继续。"
     show: {view: store, command: w}
   - ask:
       en: "n2 will crash, and the app will switch to n3. Just then, Alice adds a job. What happens to that event?"
-      zh: "n2 即将宕机，应用会改连 n3。恰在此时，Alice 写入一个新 job。这个事件会怎样？"
+      zh: "n2 即将宕机，应用程序会改连 n3。恰在此时，Alice 写入一个新 job。这个事件会怎样？"
     id: missedEvent
     of: stage
     answers:
@@ -96,21 +96,21 @@ steps:
         isRight: true
         why:
           en: "The app’s etcd library remembers how far it got. It resumed the watch from revision 6, and received job3."
-          zh: "应用里的 etcd 客户端库记录了接收进度，它从 revision 6 续传，收到了 job3。"
+          zh: "应用程序里的 etcd 客户端库记录了接收进度，于是从 revision 6 续传，收到了 job3。"
       - text: {en: "It arrives twice, after the switch", zh: "切换后收到两次"}
         why:
           en: "The app resumes from exactly the next revision."
-          zh: "应用正好从下一个 revision 续传，不会重复。"
+          zh: "应用程序正好从下一个 revision 续传，不会重复。"
       - text: {en: "It is lost during the switch", zh: "在切换时丢失"}
         why:
           en: "The app remembers the last revision it received."
-          zh: "应用记着自己收到的最后一个 revision。"
+          zh: "应用程序记着自己收到的最后一个 revision。"
   - do: [stop n2, third = alice@n1$ put /cron/jobs/job3 clean]
   - until: ok(third)
   - expect: rev(n1) == 6 && prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2'
   - say:
       en: "The app has reconnected to n3. It has not received the event for job3, the hollow dot."
-      zh: "应用已改连 n3，此刻还没收到 job3 的事件（空心点）。"
+      zh: "应用程序已改连 n3，此刻还没收到 job3 的事件（空心点）。"
     show: {view: store, command: w}
   - until: prints(w) == 'PUT /cron/jobs/job2 email DELETE /cron/jobs/job1 DELETE /cron/jobs/job2 PUT /cron/jobs/job3 clean'
   - do: wait 20ms
@@ -119,7 +119,7 @@ steps:
     show: {view: store, command: w}
   - say:
       en: "Despite the crash, the app has received revisions 4 to 6: in order, with no gap and no duplicate."
-      zh: "即使有节点宕机，应用也收齐了 revision 4 到 6 的事件：有序、不丢、不重。"
+      zh: "即使有节点宕机，应用程序也收齐了 revision 4 到 6 的事件：有序、不丢、不重。"
     show: {view: store, command: w}
 challenge:
   text:

@@ -1,7 +1,7 @@
 title: {en: "Leases: keys that expire", zh: "租约：会过期的 key"}
 chapter: 5
 minutes: 5
-clients: {app: {en: "App", zh: "应用"}}
+clients: {app: {en: "App", zh: "应用程序"}}
 summary:
   en: "A lease's keys are deleted when its TTL passes without a keep-alive. Only the leader counts down, and a new leader starts again, so do not rely on a key to disappear on time."
   zh: "超过 TTL 仍未续约，租约上的 key 就会被删除。只有 Leader 在倒计时，换了 Leader 还会重新计时，所以不要指望 key 准时消失。"
@@ -13,7 +13,7 @@ steps:
   - expect: leases(n1) == 1
   - say:
       en: "An app gets a *lease* from etcd: a countdown with a time to live (*TTL*) of 5 s."
-      zh: "应用向 etcd 申请了一个*租约*：一个倒计时，存活时间（*TTL*）为 5 秒。"
+      zh: "应用程序向 etcd 申请了一个*租约*，相当于一个倒计时，存活时间（*TTL*）为 5 秒。"
     of: stage
     draw: [links, roles, clients, commit, internalEntries]
     button: "`put /svc/a up --lease=ID`"
@@ -21,21 +21,21 @@ steps:
   - expect: all(n => kv(n, '/svc/a') == up && last(n) == 3)
   - say:
       en: "The app puts `/svc/a` (“this service is up”) with the lease’s ID. The countdown belongs to the lease; at zero, the key is deleted."
-      zh: "应用带上租约 ID 写入 `/svc/a`，表示“服务在线”。倒计时属于租约，一旦归零，这个 key 就会被删除。"
+      zh: "应用程序带上租约 ID 写入 `/svc/a`，表示“服务在线”。倒计时属于租约，一旦归零，这个 key 就会被删除。"
     show: {view: store, command: p}
     id: registered
   - do: wait 2900ms
   - expect: kv(n1, '/svc/a') == up
   - say:
       en: "Under 2 s are left. To keep `/svc/a`, the app must renew the lease, which takes a special request."
-      zh: "只剩不到 2 秒了。要保住 `/svc/a`，应用必须发送专门的请求来续约。"
+      zh: "只剩不到 2 秒了。要保住 `/svc/a`，应用程序必须发送专门的请求来续约。"
     show: store
     button: {en: "Renew the lease", zh: "续约"}
   - do: [k = app@n1$ lease keep-alive --once $g, wait 20ms]
   - expect: ok(k) && last(n1) == 3
   - say:
       en: "The app’s *keep-alive* has restarted the countdown from 5 s."
-      zh: "应用的这次*续约*（keep-alive）让倒计时从 5 秒重新开始。"
+      zh: "应用程序*续约*（keep-alive）后，倒计时从 5 秒重新开始。"
     show: {view: store, command: k}
   - say:
       en: "The keep-alive added nothing to the log. After an empty *no-op*, it has only entries 2 and 3: lease and put."
@@ -43,25 +43,25 @@ steps:
     show: store
     of: log
     draw: [+log]
-    button: {en: "Pause the app", zh: "暂停这个应用"}
+    button: {en: "Pause the app", zh: "挂起应用程序"}
   - do: [pause client app, wait 3950ms]
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
       en: "The app has stopped renewing. When the last second has passed, who deletes `/svc/a`?"
-      zh: "应用不再续约了。最后 1 秒过去后，`/svc/a` 由谁来删除？"
+      zh: "应用程序不再续约了。最后 1 秒过去后，`/svc/a` 由谁来删除？"
     id: whoDeletes
     show: store
     of: log
     answers:
-      - text: {en: "The app’s etcd library, by a timer", zh: "应用的 etcd 客户端库定时删除"}
-        why: {en: "The library pauses or crashes with the app. A lease must expire without it.", zh: "客户端库会随应用一起暂停或崩溃，租约过期不能靠它。"}
+      - text: {en: "The app’s etcd library, by a timer", zh: "应用程序的 etcd 客户端库定时删除"}
+        why: {en: "The library pauses or crashes with the app. A lease must expire without it.", zh: "客户端库会随应用程序一起挂起或崩溃，不能指望它来删除。"}
       - text: {en: "Each member, by its own clock", zh: "各节点按自己的时钟删除"}
         why: {en: "Clocks differ, so the members' data would differ too.", zh: "各节点的时钟不一致，数据也会跟着不一致。"}
       - text: {en: "The leader, through the log", zh: "Leader 通过日志删除"}
         isRight: true
         why:
           en: "Only the leader counts down. At zero it adds entry 4, which ends (*revokes*) the lease, and sends it to the followers."
-          zh: "只有 Leader 在倒计时。到期后，它追加*撤销*（revoke）租约的条目 4，并发给 Follower。"
+          zh: "只有 Leader 在倒计时。到期后，Leader 追加*撤销*（revoke）租约的条目 4，并发给 Follower。"
   - until: last(n1) == 4
     within: 2s
   - do: wait 5ms
@@ -85,7 +85,7 @@ steps:
   - expect: all(n => kv(n, '/svc/a') == up)
   - ask:
       en: "On a new cluster, the 5 s lease of `/svc/a` has about 1 s left. The app will put a new key with that lease. When are the keys due to expire?"
-      zh: "换一个新集群，`/svc/a` 的 5 秒租约只剩约 1 秒。应用要用同一个租约再写入一个新 key。写入后，两个 key 各自还有多久过期？"
+      zh: "换一个新集群，`/svc/a` 的 5 秒租约只剩约 1 秒。应用程序要用同一个租约再写入一个新 key。写入后，两个 key 各自还有多久过期？"
     id: secondKeyOfLease
     show: store
     draw: [-log]
@@ -102,7 +102,7 @@ steps:
       - text: {en: "Old key in 1 s, new key in 5 s", zh: "旧 key 剩 1 秒，新 key 剩 5 秒"}
         why:
           en: "A key has no countdown of its own. It is deleted when its lease expires, however new it is."
-          zh: "key 没有自己的倒计时。不管写入得多晚，租约一到期它就会被删除。"
+          zh: "key 没有自己的倒计时。不管写入得多晚，都会在租约到期时被删除。"
   - do: [app@n3$ put /svc/b up --lease=$g, wait 60ms, left = app@n3$ lease timetolive $g, wait 60ms]
   # Replaces "1 s left" on the app's card, which would contradict the later countdown.
   - do: [app@n3$ get /svc/b, wait 50ms]
@@ -113,7 +113,7 @@ steps:
     show: store
   - ask:
       en: "If the leader, n1, crashes now, what does the next leader do with the app’s lease?"
-      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理应用的租约？"
+      zh: "如果 Leader n1 现在宕机，新 Leader 会怎么处理应用程序的租约？"
     id: leaseAfterElection
     show: store
     answers:
@@ -127,12 +127,12 @@ steps:
         isRight: true
         why:
           en: "n2 gives the app’s lease 6 s: the full TTL of 5 s, plus 1 s to allow for the election."
-          zh: "n2 让应用的租约从 6 秒算起：完整的 TTL（5 秒）加上留给选举的 1 秒。"
+          zh: "n2 让应用程序的租约从 6 秒算起：完整的 TTL（5 秒）加上留给选举的 1 秒。"
   - do: [stop n1, wait 1100ms]
   - expect: leaders() == 0 && kv(n2, '/svc/b') == up
   - say:
       en: "That second has passed, but without a leader nobody counts down the app’s lease. `/svc/a` and `/svc/b` stay."
-      zh: "这 1 秒已经过去，但没有 Leader 为应用的租约计时，`/svc/a` 和 `/svc/b` 都还在。"
+      zh: "这 1 秒已经过去，但没有 Leader 为应用程序的租约计时，`/svc/a` 和 `/svc/b` 都还在。"
     show: store
     draw: [+elapsed]
   - until: leader() == n2 && applied(n2) == 5
@@ -143,7 +143,7 @@ steps:
   - expect: since() > 4s && since() < 4100ms && all(n => kv(n, '/svc/b') == up)
   - say:
       en: "The app’s lease had one second left, yet 4 s after the crash, `/svc/a` and `/svc/b` are still there."
-      zh: "应用的租约本来只剩 1 秒，但宕机 4 秒后，`/svc/a` 和 `/svc/b` 还在。"
+      zh: "应用程序的租约本来只剩 1 秒，但宕机 4 秒后，`/svc/a` 和 `/svc/b` 还在。"
     show: store
   - until: all(n => kv(n, '/svc/b') == '')
   - expect: since() > 7s && since() < 8500ms && all(n => keys(n, '/svc/') == 0)

@@ -1,7 +1,7 @@
 title: {en: "Compaction: discarding history", zh: "压缩：丢弃历史版本"}
 chapter: 5
 minutes: 5
-clients: {alice: Alice, app: {en: "App", zh: "应用"}}
+clients: {alice: Alice, app: {en: "App", zh: "应用程序"}}
 summary:
   en: "Compaction discards old versions, never current values. A client that needs a discarded one gets the error “required revision has been compacted”. It must read again and watch from the next revision."
   zh: "压缩丢弃旧版本，但保留当前值。请求已丢弃的历史会报错 required revision has been compacted，这时应重新读取，再从下一个 revision 开始 watch。"
@@ -42,12 +42,12 @@ steps:
       - text: {en: "Watch `size` from revision 2", zh: "从 revision 2 开始 watch `size`"}
         why:
           en: "The events that it needs are gone, so the watch is canceled."
-          zh: "它需要的事件已被丢弃，watch 会被取消。"
+          zh: "所需的事件已被丢弃，watch 会被取消。"
       - text: {en: "Read `red`, written at revision 3", zh: "读取 revision 3 写入的 `red`"}
         isRight: true
         why:
           en: "The app still reads `color`. It dates from revision 3, but compaction keeps every key’s current value."
-          zh: "应用仍能读到 `color`。它虽然写于 revision 3，但压缩会保留每个 key 的当前值。"
+          zh: "应用程序仍能读到 `color`。这个值虽然写于 revision 3，但压缩会保留每个 key 的当前值。"
   - do: [alice@n1$ compaction 5, wait 50ms]
   - expect: compacted(n1) == 5 && rev(n1) == 6
   - say:
@@ -94,7 +94,7 @@ steps:
   - expect: prints(at5) == 'color red'
   - say:
       en: "At revision 5 the app reads `red`: compaction keeps the revision that you name."
-      zh: "应用在 revision 5 就能读到 `red`：压缩会保留你指定的那个 revision。"
+      zh: "应用程序在 revision 5 就能读到 `red`：压缩会保留你指定的那个 revision。"
     show: {view: store, command: at5}
     button: "`watch size --rev=2`"
   - do: late = app@n1$ watch size --rev=2
@@ -103,28 +103,28 @@ steps:
   - expect: prints(late) == ''
   - say:
       en: "The app watches for the changes from revision 2 on (`--rev=2`). That revision is compacted, so the watch ends with an error."
-      zh: "应用想 watch 从 revision 2 起的所有修改（`--rev=2`）。这个 revision 已被压缩，所以 watch 报错结束。"
+      zh: "应用程序想 watch 从 revision 2 起的所有修改（`--rev=2`）。这个 revision 已被压缩，所以 watch 报错结束。"
     show: {view: store, command: late}
     button: "`get size`"
   - do: [list = app@n1$ get size, wait 30ms]
   - expect: prints(list) == 'size huge' && rev(n1) == 6
   - say:
       en: "To recover, the app reads the current value, at revision 6. Kubernetes calls this a *relist*."
-      zh: "为了恢复，应用先读取当前值，此时是 revision 6。Kubernetes 把这叫作 *relist*。"
+      zh: "为了恢复，应用程序先读取当前值，此时是 revision 6。Kubernetes 把这叫作 *relist*。"
     show: store
     button: {en: "Alice: `put size giant`", zh: "Alice：`put size giant`"}
   - do: [alice@n1$ put size giant, wait 30ms]
   - expect: mod(n1, size) == 7
   - ask:
       en: "`size` changed again before the app could watch. Which watch will bring it just the changes since its get?"
-      zh: "应用还没来得及 watch，`size` 又变了。要不重不漏地收到 get 之后的修改，该用哪条命令？"
+      zh: "应用程序还没来得及 watch，`size` 又变了。要不重不漏地收到 get 之后的修改，该用哪条命令？"
     id: watchAfterRelist
     show: store
     answers:
       - text: {en: "`watch size`", zh: "`watch size`"}
         why:
           en: "It reports only future changes, so it would miss `giant`."
-          zh: "它只通知今后的修改，会漏掉 `giant`。"
+          zh: "这样只能收到今后的修改，会漏掉 `giant`。"
       - text: {en: "`watch size --rev=6`", zh: "`watch size --rev=6`"}
         why:
           en: "A watch includes the revision that it names, so `huge` would come again."
@@ -133,19 +133,19 @@ steps:
         isRight: true
         why:
           en: "The app starts at revision 7, one after that of its get, and receives only `giant`."
-          zh: "应用从 get 的下一个 revision，即 revision 7 开始 watch，恰好只收到 `giant`。"
+          zh: "应用程序从 get 的下一个 revision，即 revision 7 开始 watch，恰好只收到 `giant`。"
   - do: [resumed = app@n1$ watch size --rev=7, wait 300ms]
   - expect: waits(resumed) && prints(resumed) == 'PUT size giant'
   - reveal:
     show: {view: store, command: resumed}
   - say:
       en: "The app is up to date again. But it will never get the events that were compacted."
-      zh: "应用已同步到最新。但被压缩掉的那些事件，它再也收不到了。"
+      zh: "应用程序的数据已是最新，但被压缩掉的那些事件再也收不到了。"
     show: {view: store, command: resumed}
 challenge:
   text:
     en: "A client read size=tiny and went offline. Change `size` twice, and make sure it can never learn the value in between."
-    zh: "客户端读到 size=tiny 后离线了。把 `size` 修改两次，并让它永远无法得知中间的值。"
+    zh: "客户端读到 size=tiny 后离线了。把 `size` 修改两次，并让客户端永远无法得知中间的值。"
   why:
     en: "The client's relist returns the latest value, without any error. So write clients that act on the current state, not on having seen every event."
     zh: "客户端 relist 时只会读到最新值，而且没有任何报错。所以客户端应当依据当前状态行事，不能假定自己见过每个事件。"

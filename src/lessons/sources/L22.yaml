@@ -38,7 +38,7 @@ steps:
   - expect: ok(add) && commit(n1) == 2 && voters() == 4 && isVoter(n4) && role(n4) == stopped
   - say:
       en: "This time entry 2, a *config* entry, adds the new member. But suppose that it never starts."
-      zh: "这次条目 2（*成员变更*条目）添加了新节点。但假设它一直没能启动。"
+      zh: "这次条目 2（*成员变更*条目）添加了新节点，但假设新节点一直没能启动。"
     of: n4
     draw: [+clients, -elapsed, +log, +commit, +internalEntries]
     button: {en: "Crash n3", zh: "让 n3 宕机"}
@@ -65,7 +65,7 @@ steps:
   - expect: waits(remove) && last(n2) == 4 && commit(n1) == 2
   - say:
       en: "Alice’s `member remove` goes into the log too, as entry 4. With only two copies, it cannot be committed either."
-      zh: "Alice 的 `member remove` 也要写日志，就是条目 4。它只有 2 份副本，同样无法提交。"
+      zh: "Alice 的 `member remove` 也要写日志，就是条目 4。这个条目只有 2 份副本，同样无法提交。"
     of: log
   - until: failed(w1) && failed(remove)
   - expect: leader() == 0 && voters() == 4 && quorum() == 3
@@ -87,7 +87,7 @@ steps:
   - expect: ok(removed) && voters() == 2 && !isVoter(n3)
   - say:
       en: "n1 and n2 commit the removal. They are now the only voters."
-      zh: "n1 和 n2 提交了这次移除。现在只有它们是投票节点。"
+      zh: "n1 和 n2 提交了这次移除。现在投票节点只剩这两个。"
     of: stage
     button: "`member add n4 --learner`"
   - do:

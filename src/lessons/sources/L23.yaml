@@ -26,7 +26,7 @@ steps:
   - expect: kv(n1, pet) == hen && kv(n2, pet) == hen
   - say:
       en: "Both have applied these entries. The result, `pet=hen`, is in their stores, so they no longer need the entries."
-      zh: "两个节点都已应用这些条目，结果 `pet=hen` 就在存储里，它们不再需要这些条目了。"
+      zh: "两个节点都已应用这些条目，结果 `pet=hen` 就在存储里，条目本身用不着了。"
     of: log
     button: "`put pet owl`"
   - do: [alice@n1$ put pet owl, wait 100ms]
@@ -38,7 +38,7 @@ steps:
   - expect: last(n3) == 1 && kv(n1, pet) == owl
   - ask:
       en: "n3 needs entry 2 next, but n1 has discarded it. How will n3 catch up once we reconnect it?"
-      zh: "n3 接下来需要条目 2，但 n1 已经把它丢弃了。恢复连接后，n3 怎样追上？"
+      zh: "n3 接下来需要条目 2，但 n1 已经丢弃了这个条目。恢复连接后，n3 怎样追上？"
     id: discardedEntries
     of: log
     answers:
@@ -70,7 +70,7 @@ steps:
       - text: {en: "The two that n1 has kept", zh: "n1 还留着的那两条"}
         why:
           en: "The snapshot already includes their results, so n1 does not send them."
-          zh: "快照已经包含这两条的结果，n1 不会再发送它们。"
+          zh: "快照已经包含这两条的结果，n1 不会再发送。"
       - text: {en: "All four, from the snapshot", zh: "从快照解出的全部四条"}
         why:
           en: "A snapshot is a copy of the store, not an archive of entries."
@@ -123,7 +123,7 @@ challenge:
     zh: "n3 需要的下一个条目已被 n1 丢弃。不用快照，让 n3 追上日志。在节点的菜单里可以转移 Leader。"
   why:
     en: "Each member compacts its own log, at its own time. n2 still had the entries, so as the leader it could send them."
-    zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，它成为 Leader 后就能直接发送。"
+    zh: "各节点独立压缩自己的日志，时机不一定相同。n2 还留着那些条目，成为 Leader 后就能直接发送。"
   # The task needs the log. Without a view of its own, the challenge would keep the Store.
   show: console
   scenario: {snapshotCount: 8}

@@ -21,7 +21,7 @@ steps:
   - expect: keys(n1, 'job/') == 1 && leases(n1) == 1
   - say:
       en: "Alice holds the lock `job`. Her key is `job/` plus the ID of a lease that she must keep renewing."
-      zh: "Alice 拿到了锁 `job`：她的 key 是 `job/` 加上租约 ID，这个租约需要不断续约。"
+      zh: "Alice 拿到了锁 `job`。她的 key 是 `job/` 加上租约 ID，这个租约需要不断续约。"
     show: store
     button: {en: "Bob: `lock job`", zh: "Bob：`lock job`"}
   - do:
@@ -34,7 +34,7 @@ steps:
     show: store
   - ask:
       en: "Suppose Alice's process pauses for a long time, just before her write. What happens to the lock?"
-      zh: "假设 Alice 正要写入，进程却长时间暂停了。这把锁会怎样？"
+      zh: "假设 Alice 正要写入，进程却被长时间挂起。这把锁会怎样？"
     id: pausedHolder
     show: store
     answers:
@@ -43,13 +43,13 @@ steps:
       - text: {en: "Bob gets it after a few seconds", zh: "过几秒，Bob 拿到锁"}
         isRight: true
         why: {en: "Alice stopped renewing, so etcd deleted her key. Bob's is now the oldest.", zh: "Alice 不再续约，etcd 删除了她的 key。现在 Bob 的 key 最早。"}
-      - text: {en: "Bob gets it as soon as she pauses", zh: "她一暂停，Bob 就拿到锁"}
-        why: {en: "etcd cannot see the pause. It only sees the lease run out.", zh: "etcd 察觉不到进程暂停，只能等租约到期。"}
+      - text: {en: "Bob gets it as soon as she pauses", zh: "她的进程一挂起，Bob 就拿到锁"}
+        why: {en: "etcd cannot see the pause. It only sees the lease run out.", zh: "etcd 察觉不到进程挂起，只能等租约到期。"}
   - do: [pause client alice, wait 2s]
   - expect: keys(n1, 'job/') == 2 && !kv(n1, report)
   - say:
       en: "While she is paused, Alice sends no keep-alives. Her lease is running out."
-      zh: "Alice 暂停期间无法续约，她的租约快到期了。"
+      zh: "Alice 挂起期间无法续约，她的租约快到期了。"
     show: store
   - until: keys(n1, 'job/') == 1
   - do: wait 250ms
@@ -96,14 +96,14 @@ steps:
       zh: "换一个新集群从头再来。这次两人都记下自己 key 的 create_revision：Alice 是 2，Bob 是 3。"
     show: store
     draw: [+createRevisions]
-    button: {en: "Pause Alice", zh: "暂停 Alice"}
+    button: {en: "Pause Alice", zh: "挂起 Alice"}
   - do: pause client alice
   - until: keys(n1, 'job/') == 1
   - do: wait 250ms
   - expect: rev(n1) == 4
   - say:
       en: "As before, Alice's lease expires while she is paused, and Bob gets the lock."
-      zh: "和刚才一样，Alice 暂停期间租约过期，Bob 拿到了锁。"
+      zh: "和刚才一样，Alice 挂起期间租约过期，Bob 拿到了锁。"
     show: store
   - until: kv(n1, report) == fresh
   - do: wait 60ms
@@ -135,7 +135,7 @@ steps:
     show: store
   - say:
       en: "The compare and the put must be one txn. Otherwise Alice could be paused between them."
-      zh: "比较和写入必须放在同一个事务里，否则 Alice 可能恰好在两步之间暂停。"
+      zh: "比较和写入必须放在同一个事务里，否则 Alice 可能恰好在两步之间被挂起。"
     show: {view: store, command: a}
 # The keys are put directly, because those of `etcdctl lock` end in 16 hex digits, which are hard to type.
 challenge:
@@ -202,7 +202,7 @@ challenge:
     - when: kv(n1, report) == stale
       text:
         en: "Alice's write took effect without the lock. Start over: it must run only while `job/alice` exists."
-        zh: "Alice 没有锁，写入却生效了。重新开始：它只能在 `job/alice` 存在时执行。"
+        zh: "Alice 没有锁，写入却生效了。重新开始，让这次写入只在 `job/alice` 存在时执行。"
     - when: ver(n1, report) != guarded(n1, report, fresh, 'job/bob')
       text:
         en: "That was not Bob's guarded write. Start over: `put report fresh` must run only while `job/bob` exists."

@@ -21,7 +21,7 @@ steps:
   - expect: ok(lease1) && all(n => leases(n) == 1)
   - say:
       en: "To announce itself, web1 first gets a *lease*: a countdown with a time to live (*TTL*) of 10 seconds."
-      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease）：这是一个倒计时，存活时间（*TTL*）为 10 秒。"
+      zh: "为了让别人找到自己，web1 先申请一个*租约*（lease），相当于一个倒计时，存活时间（*TTL*）为 10 秒。"
     of: stage
     button: {en: "Put web1’s address", zh: "写入 web1 的地址"}
   - do: ["first = web1@n3$ put /services/shop/web1 10.0.0.1 --lease=$lease1", wait 100ms]
@@ -42,7 +42,7 @@ steps:
   - expect: prints(list) == '/services/shop/web1 10.0.0.1' && rev(n1) == 2
   - say:
       en: "At revision 2, the balancer gets the *range* of keys with the *prefix* `/services/shop/`, and finds one address."
-      zh: "负载均衡器在 revision 2 读取以 `/services/shop/` 为*前缀*的这一段*范围*，查到一个地址。"
+      zh: "负载均衡器在 revision 2 读取以 `/services/shop/` 为*前缀*的 key *范围*，查到一个地址。"
     show: {view: store, command: list}
     button: {en: "Start web2", zh: "启动 web2"}
   - do:
@@ -87,7 +87,7 @@ steps:
   - expect: waits(w) && rev(n1) == 3
   - say:
       en: "The balancer missed nothing: its get read at revision 2, so it watched from the next one, revision 3."
-      zh: "负载均衡器没有遗漏：它的 get 读到 revision 2，于是从下一个，即 revision 3 开始 watch。"
+      zh: "负载均衡器的 get 读到 revision 2，watch 紧接着从 revision 3 开始，所以没有遗漏。"
     of: stage
   - ask:
       en: "web1 is about to lose its network connection. When will the balancer be told?"
@@ -108,7 +108,7 @@ steps:
   - expect: all(n => keys(n, '/services/shop/') == 2) && prints(w) == 'PUT /services/shop/web2 10.0.0.2'
   - say:
       en: "web1 cannot renew its lease, but it stays on the balancer’s list while the countdown runs."
-      zh: "web1 无法续约了，但倒计时还没走完，它仍留在负载均衡器的列表里。"
+      zh: "web1 无法续约了，但倒计时还没走完，所以仍留在负载均衡器的列表里。"
     of: stage
   - until: prints(w) == 'PUT /services/shop/web2 10.0.0.2 DELETE /services/shop/web1'
     within: 5s
@@ -156,8 +156,8 @@ steps:
           en: "You have your OK, but web2 still has `10%`. A put does not wait for watches."
           zh: "你已收到 OK，web2 手里却还是 `10%`。put 不会等 watch 通知送达。"
       - text: {en: "etcd tells them before it sends your OK", zh: "etcd 先通知到它们，再返回 OK"}
-        why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 etcd 的多数派节点已保存这次写入。"}
-      - text: {en: "They read it after you restart them", zh: "你重启它们，它们再重新读取"}
+        why: {en: "OK means that a majority of etcd’s members has saved the write.", zh: "OK 只表示 这次写入已在 etcd 的多数派上落盘。"}
+      - text: {en: "They read it after you restart them", zh: "你重启服务器，让它们重新读取"}
         why: {en: "Their watches tell them while they run.", zh: "有了 watch，运行中就能收到通知。"}
   - do: change = you@n1$ put discount 25%
   - until: ok(change) && prints(watch1) != ''

@@ -104,7 +104,7 @@ steps:
   - expect: prints(redone) == 'SUCCESS OK' && all(n => kv(n, '/pods/web') == 'v2,host1' && rev(n) == 4)
   - say:
       en: "After a fresh read, api1 sends the upgrade based on resourceVersion 3. Revision 4 has both changes."
-      zh: "重新读取后，api1 基于 resourceVersion 3 再次升级。revision 4 保住了两次修改。"
+      zh: "重新读取后，api1 基于 resourceVersion 3 再次升级。两次修改都保留在 revision 4 里。"
     show: {view: store, command: redone}
 
   - scene: {}
@@ -126,7 +126,7 @@ steps:
   - expect: prints(w) == 'PUT /pods/web v1.1' && rev(n2) == 3
   - say:
       en: "api2 keeps this copy, its *watch cache*, current with a watch. It has just received revision 3, an upgrade."
-      zh: "api2 靠 watch 更新这份缓存（*watch cache*）。它刚收到 revision 3 的这次升级。"
+      zh: "api2 靠 watch 更新这份缓存（*watch cache*）。api2 刚收到 revision 3 的这次升级。"
     show: {view: store, command: w}
     button: {en: "Disconnect api2", zh: "断开 api2 的连接"}
   - do: |
@@ -138,7 +138,7 @@ steps:
   - expect: all(n => rev(n) == 5) && prints(w) == 'PUT /pods/web v1.1'
   - say:
       en: "While api2 is cut off, it misses two more upgrades: revisions 4 and 5."
-      zh: "api2 断连期间又有两次升级，它错过了 revision 4 和 5。"
+      zh: "api2 断连期间，Pod 又升级了两次，所以 api2 错过了 revision 4 和 5。"
     show: {view: store, command: w}
   - ask:
       en: "To save space, Kubernetes will *compact* etcd: discard the history before revision 5. What happens when api2 reconnects?"
@@ -197,7 +197,7 @@ steps:
         isRight: true
         why:
           en: "Its watch fails, but host1 still has both pods. It needs etcd only to learn of changes, and nothing tells it to stop them."
-          zh: "watch 断了，但 host1 上的两个 Pod 都还在。它只靠 etcd 获知变化，并没有收到停止 Pod 的指令。"
+          zh: "watch 断了，但 host1 上的两个 Pod 都还在。host1 只靠 etcd 获知变化，并没有收到停止 Pod 的指令。"
       - text: {en: "They are stopped by their machine", zh: "被所在的机器停止"}
         why: {en: "A machine follows its last instructions, even while etcd is unavailable.", zh: "即使 etcd 不可用，机器也会按最后收到的指令运行。"}
       - text: {en: "They move to other machines", zh: "迁移到别的机器"}
@@ -265,7 +265,7 @@ challenge:
     - when: mod(n1, '/registry/deployments/default/web') != 3 && !comparedMod(n1, '/registry/deployments/default/web')
       text:
         en: "That was not an update that checks the resourceVersion. Start over: put only if the key’s mod_revision equals the one that you read."
-        zh: "这不是检查了 resourceVersion 的更新。重新开始：key 的 mod_revision 等于你读到的值时才 put。"
+        zh: "这次更新没有正确检查 resourceVersion。重新开始，key 的 mod_revision 等于你读到的值时才 put。"
     - when: mod(n1, '/registry/deployments/default/web') != 3
       text:
         en: "The compare was right, but the value must be `replicas=8`. Your write has changed the mod_revision, so compare with the new one."

@@ -1,7 +1,7 @@
 title: {en: "Introduction to etcd", zh: "etcd 入门"}
 chapter: 1
 minutes: 9
-clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用"}}
+clients: {you: {en: "You", zh: "你"}, app: {en: "App", zh: "应用程序"}}
 summary: {en: "A write needs a majority: three members survive one crash, but after two, no put gets OK.", zh: "写入需要多数派：3 个节点宕机 1 个仍可用，宕机 2 个就收不到 OK 了。"}
 # Reviewing a question resets the cluster, so no task may depend on the one before it.
 try:
@@ -36,7 +36,7 @@ steps:
   - expect: prints(read) == 'pet cat'
   - say:
       en: "An app reads (*gets*) it. That is what etcd is for: programs use it to share settings and find each other."
-      zh: "应用*读取*（get）了这条数据。etcd 就是用来让程序共享配置、互相发现的。"
+      zh: "应用程序*读取*（get）了这条数据。程序之间共享配置、互相发现，靠的就是 etcd。"
     of: stage
     button: {en: "Crash n1", zh: "让 n1 宕机（停止运行）"}
   - do: [stop n1, wait 10ms]
@@ -89,7 +89,7 @@ steps:
   - expect: all(n => last(n) == 1 && keys(n, '') == 0)
   - say:
       en: "Each member lists writes in its *log*: a row of *entries*. Every new leader adds a blank one, like entry 1."
-      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都先追加一个空白条目，如条目 1。"
+      zh: "每个节点把写入依次记在*日志*里，每格是一个*条目*。每任 Leader 都先追加一个空条目，如条目 1。"
     of: log
     draw: [+log]
     button: "`put pet cat`"
@@ -123,7 +123,7 @@ steps:
         isRight: true
         why:
           en: "n2 saved entry 2 and told n1. If either is destroyed, one copy is left, so you already have your OK."
-          zh: "n2 保存条目 2 后告诉了 n1。两份坏掉一份也还剩一份，所以你已经收到 OK。"
+          zh: "n2 保存条目 2 后告诉了 n1。有了两份，坏一份也不怕，所以 n1 返回了 OK。"
       - text: {en: "Once both followers confirm it", zh: "两个 Follower 都确认保存后"}
         why:
           en: "Two copies are enough. Waiting for all three would let one crash stop every write."
@@ -136,7 +136,7 @@ steps:
   - expect: commit(n1) == 2 && last(n3) == 1
   - say:
       en: "Two of three is a *majority*, so the leader has *committed* entry 2: solid entries, left of the bar, are final."
-      zh: "3 个中有 2 个，过半即是*多数派*，所以 Leader *提交*了条目 2：竖线左边的实心格不再改变。"
+      zh: "3 个节点中有 2 个存下，过半就是*多数派*，于是 Leader *提交*了条目 2。竖线左边的实心格不再改变。"
     of: log
     draw: [+commit, -appends, -replies]
   - until: all(n => kv(n, pet) == cat)
@@ -231,7 +231,7 @@ steps:
       - text: {en: "n1 takes over as leader again", zh: "n1 取代 n2，重新担任 Leader"}
         why:
           en: "It led term 1. The others are in term 2, and ignore a leader of an older term."
-          zh: "它只是任期 1 的 Leader。其他节点已进入任期 2，不再理会旧 Leader。"
+          zh: "n1 只是任期 1 的 Leader。其他节点已进入任期 2，不再理会旧 Leader。"
       - text: {en: "A new election begins", zh: "三个节点重新选举"}
         why:
           en: "No timer expires, because the new leader’s heartbeats keep refilling them."
@@ -282,7 +282,7 @@ steps:
         why: {en: "`dog` came first, but never reached a majority.", zh: "`dog` 写得早，但没能复制到多数派。"}
       - text: {en: "`fish` on all three members", zh: "三个节点的值都是 `fish`"}
         isRight: true
-        why: {en: "`fish` was committed, so it stays. On n2, the leader’s blank entry 4, of term 3, has replaced `dog`.", zh: "`fish` 已提交，所以保留。在 n2 上，Leader 在任期 3 写的空白条目 4 覆盖了 `dog`。"}
+        why: {en: "`fish` was committed, so it stays. On n2, the leader’s blank entry 4, of term 3, has replaced `dog`.", zh: "`fish` 已提交，所以保留。n2 上的 `dog` 被任期 3 的空条目 4 覆盖了。"}
       - text: {en: "`dog` on n2, `fish` on the others", zh: "n2 是 `dog`，其余是 `fish`"}
         why: {en: "A follower’s log is made to match the leader’s.", zh: "Follower 的日志最终要与 Leader 一致。"}
   - do: heal
@@ -307,12 +307,12 @@ steps:
       en: "An empty store starts at 1, and counts only changes: `cat` is revision 2, and `fish` is revision 3."
       zh: "空存储从 1 开始计数，数据有修改才加 1：`cat` 是 revision 2，`fish` 是 revision 3。"
     show: {view: store, command: fish}
-    button: {en: "Connect an app", zh: "接入一个应用"}
+    button: {en: "Connect an app", zh: "接入一个应用程序"}
   - do: [watcher = app@n1$ watch pet, wait 50ms]
   - expect: waits(watcher)
   - say:
       en: "The app starts a *watch*: “From the next revision on, send me an *event* whenever this key changes.”"
-      zh: "应用发起了 *watch*（监听）：“从下一个 revision 起，这个 key 一变就给我发*事件*。”"
+      zh: "应用程序发起了 *watch*（监听）：“从下一个 revision 起，这个 key 一变就给我发*事件*。”"
     of: stage
     draw: [+values, +clients]
     button: "`put pet bird`"
@@ -320,5 +320,5 @@ steps:
   - expect: ok(bird) && prints(watcher) == "PUT pet bird"
   - say:
       en: "You put `bird`, and the app gets the event “PUT bird” without asking again."
-      zh: "你写入 `bird`，应用无需轮询就收到了事件“PUT bird”。"
+      zh: "你写入 `bird`，应用程序无需轮询就收到了事件“PUT bird”。"
     of: stage

@@ -2,7 +2,7 @@ title: {en: "A follower far behind", zh: "严重落后的节点"}
 order: 6
 text:
   en: "Start n3: the leader has compacted the entries that n3 is missing, so it sends a snapshot."
-  zh: "启动 n3：它缺少的日志已被 Leader 压缩，因此 Leader 会改发快照。"
+  zh: "启动 n3 后，它缺少的条目已被压缩，Leader 会改发快照。"
 scenario: {snapshotCount: 5, catchUpEntries: 2, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -2,7 +2,7 @@ title: {en: "Figure 7 of the Raft paper", zh: "Raft 论文图 7"}
 order: 4
 text:
   en: "Predict which entries n1 will overwrite once elected, then press Play, or turn on nextIndex and step."
-  zh: "先预测 n1 当选后会覆盖哪些日志，再点“播放”；也可以打开日志上方的 nextIndex，单步观察。"
+  zh: "先预测 n1 当选后会覆盖哪些条目，再点“播放”；也可以打开日志上方的 nextIndex，单步观察。"
 scenario:
   members: 7
   # The followers that reject get their AppendEntries 1 ms apart, so that each rejection and retry is a step of its own.

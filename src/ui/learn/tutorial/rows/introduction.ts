@@ -15,7 +15,7 @@ export const INTRODUCTION: readonly Section[] = [
     },
     {
       ids: [2],
-      claim: bilingual('Applications watch changes in real time', '应用可以实时监听 KV 的变化'),
+      claim: bilingual('Applications watch changes in real time', '应用程序可以实时监听 KV 的变化'),
       task: bilingual(
         'A second client watches the key `name`. Each change is pushed to it.',
         '另一个客户端正在监听（watch）`name`，每次修改都会推送给它。',
