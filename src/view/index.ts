@@ -130,6 +130,7 @@ export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } 
 export type { NetworkEffect } from './frame/networkTypes.ts';
 export { hasQuorum, type QuorumTally, type VoterCount } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export { stopLabelOf } from './frame/stopLabel.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
 export { lateAfter } from './frame/timing.ts';

@@ -1,6 +1,6 @@
 /** Pure selectors for the stage: a member's label, votes, pending value, election timer and available membership actions. */
 
-import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
+import { isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { reaches } from './availability/index.ts';
 import { appliedValue } from './data/appliedStore.ts';
 import { fateOn } from './facts/fate.ts';
@@ -11,6 +11,7 @@ import { logEnd, logTerm } from './frame/lookup.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
+import { stopLabelOf } from './frame/stopLabel.ts';
 import { textsOn } from './frame/tablesAt.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
@@ -66,18 +67,6 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
       return catchUp(frame, member) === undefined ? undefined : { type: 'catchingUp' };
     }
   }
-}
-
-/** Why a member is not running; undefined after a crash, which its shape already shows. */
-export function stopLabelOf({
-  ending,
-  isWiped,
-}: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'exited' | 'shutDown' } | undefined {
-  if (isFailedStart(ending)) return { type: 'failedToStart' };
-  if (isWiped === true) return { type: 'wiped' };
-  if (ending === 'panic') return { type: 'panicked' };
-  if (ending === 'removed') return { type: 'exited' };
-  return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
 }
 
 /**

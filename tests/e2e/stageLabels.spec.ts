@@ -149,7 +149,7 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
           const expected = shown.map(([member, text]) => [member, expect.stringMatching(text)]);
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
           for (const card of report.idleClients)
-            expect.soft(card, state).toMatch(/^(client 4paused|client 5cut off|客户端 4已暂停)(\d more clients? not shown)?$/);
+            expect.soft(card, state).toMatch(/^(client 4paused|client 5cut off|客户端 4已挂起)(\d more clients? not shown)?$/);
         }
       }
       expect(withMessages.size, 'every window has shown labels of messages').toBe(sizes.length);

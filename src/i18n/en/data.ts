@@ -9,7 +9,7 @@ export const data = {
   noKey: 'no key',
   /** The member lacks a key that another member has. */
   missing: 'missing',
-  states: { down: 'down', wiped: 'wiped', notStarted: 'not started' },
+  states: { wiped: 'wiped', notStarted: 'not started' },
   /** Counts the keys without a row. It must fit above the keys. */
   otherKeys(count: number, differing: number | undefined): string {
     if (differing === undefined) return keys(count);

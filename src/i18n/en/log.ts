@@ -56,8 +56,9 @@ export const log = {
     follower: 'follower',
     candidate: 'candidate',
     preCandidate: 'pre-cand.',
-    stopped: 'down',
   },
+  /** Chinese needs the cause, because its word for a member that is down also means a crash. */
+  down: (_stopLabel?: string): string => 'down',
   leaderMark: { current: 'leader', stale: 'stale leader' },
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,

@@ -30,9 +30,9 @@ export const counterexampleSearch: typeof english = {
   tried: (count) => `已尝试 ${count} 个故障序列`,
   shrinking: '已找到反例，正在精简…',
   actionsLeft: (count) => `${count} 个操作`,
-  found: (tries, count, members) => `尝试 ${tries} 个故障序列后找到反例：${members} 节点集群，${count} 个操作。`,
+  found: (tries, count, members) => `尝试 ${tries} 个故障序列后，在 ${members} 节点集群上找到了反例，共 ${count} 个操作。`,
   stuck: ({ members, cause }) =>
-    `卡住：${members.map(memberName).join('、')} 构成多数派且互相连通，但经过 30 个选举超时仍没有 put 提交。${cause === undefined ? '' : stallCause(cause)}`,
+    `集群卡住了。${members.map(memberName).join('、')} 构成多数派且互相连通，但经过 30 个选举超时仍没有 put 提交。${cause === undefined ? '' : stallCause(cause)}`,
   notFound: (tries) => `尝试了 ${tries} 个故障序列，没有找到反例。这不能证明反例不存在。`,
   cancelled: (tries) => `已取消，共尝试 ${tries} 个故障序列。`,
   failed: (error) => `etcdscope 内部出错，搜索已停止：${error}`,

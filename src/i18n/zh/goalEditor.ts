@@ -34,7 +34,7 @@ export const goalEditor: typeof english = {
   examples: {
     'leader() == n2 && term(n2) >= 3': 'n2 是 Leader，且任期不小于 3。|| 表示“或”，! 表示“非”。',
     'all(n => kv(n, color) == blue)': '所有运行中的节点都存有这个值。类似的还有 any 和 count。',
-    'role(n1) == stopped && answered() > 0': 'n1 未运行，且刚有一次 put 成功。',
+    'role(n1) == stopped && answered() > 0': 'n1 宕机，且刚有一次 put 成功。',
     'parted() >= 3s': '网络分区已持续 3 秒。',
   },
   functions: '全部函数：',

@@ -9,7 +9,7 @@ export const historyExercise: typeof english = {
   timedOut: '超时',
   lastGet: '最后一次 get',
   operation: (client, operation, call, end, isTimedOut) =>
-    `${client}：${operation}，时刻 ${call} 调用，时刻 ${end} ${isTimedOut ? '超时' : '返回'}。`,
+    `${client} 在时刻 ${call} 调用${operation}，在时刻 ${end} ${isTimedOut ? '超时' : '返回'}。`,
   overlaps: (operations) => `与它重叠的操作：${operations.join('、')}。`,
 
   misconceptions: {

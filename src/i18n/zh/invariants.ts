@@ -31,7 +31,7 @@ export const invariants: typeof english = {
     leaderAppendOnly: 'Leader 从不覆盖或删除自己的日志。',
     logMatching: '两份日志只要有一个条目的索引和任期相同，这个条目及之前的条目就完全相同。',
     leaderCompleteness: '已提交的条目一定出现在之后每个 Leader 的日志中。',
-    stateMachineSafety: '任何两个节点都不会在同一索引应用不同的日志。',
+    stateMachineSafety: '任何两个节点都不会在同一索引应用不同的条目。',
     durability: '客户端已收到 OK 的写入不会丢失。',
     replicaAgreement: '应用了相同日志的节点，数据也相同。',
     linearizability: '每个操作都在发出请求到收到响应之间的某一瞬间生效；只有串行化读可以读到旧值。',
@@ -61,7 +61,7 @@ export const invariants: typeof english = {
       forceNewCluster: `${name} 强制建立了新集群。`,
       restore:
         time === 0
-          ? `本次运行从快照启动，起始 revision 为 ${revision}。它没有快照之后的写入记录，无法列出丢失了哪些。`
+          ? `本次运行从快照启动，起始 revision 为 ${revision}。由于没有快照之后的写入记录，无法列出丢失了哪些。`
           : `集群已从快照恢复，从 revision ${revision} 重新开始。`,
     })[cause],
   loss: ({ fromIndex, entryCount, writeCount }) =>
@@ -76,7 +76,7 @@ export const invariants: typeof english = {
   openLab: '去实验室关闭一条规则',
   openHistory: '客户端历史',
 
-  requires: (statement) => `它要求：${statement}`,
+  requires: (statement) => `这条不变式要求：${statement}`,
   contradicts: '但是',
   why: '为什么？',
   whyOf: (fact) => `为什么？${fact}`,
@@ -93,13 +93,13 @@ export const invariants: typeof english = {
     leader: (term, name) => (name === '' ? `没有节点在任期 ${term} 当选。` : `任期 ${term} 只有 ${name} 一个 Leader。`),
     committed: (index, entry) => `索引 ${index} 只提交了${entry}。`,
     neverCommitted: (index, term) => `任期 ${term} 的条目 ${index} 始终没有被提交。`,
-    uncommitted: (index) => `索引 ${index} 没有提交任何日志。`,
+    uncommitted: (index) => `索引 ${index} 没有提交任何条目。`,
     call: (text, result) => `${text === '' ? '该请求' : `“${text}”`}${result}。`,
     results: { ok: '成功', failed: '报错或超时，不会返回错误的结果', unknown: '没有收到 OK', open: '一直在等待' },
     reads: (value) => (value === undefined ? '没有读到 key' : `读到 ${value}`),
     leaseAlive: '此时租约仍然有效。',
-    allHold: '恢复规则：安全检查通过',
-    noViolation: '恢复规则：没有违反，但有预期内的损害或无法判定的检查',
+    allHold: '恢复规则后，安全检查通过',
+    noViolation: '恢复规则后没有违反不变式，但有预期内的损害或无法判定的检查',
     stillViolated: (title) => `恢复规则后仍有违反：${title}`,
   },
   sentenceSeparator: '',

@@ -22,7 +22,7 @@ export const lab: typeof english = {
   premise: '前提：',
   question: '最坏会怎样？',
   verdicts: { unsafe: '不安全', stuck: '卡住', harmless: '无害' },
-  result: (isCorrect, verdict) => `${isCorrect ? '答对了' : '不对，答案是'}：${verdict}。`,
+  result: (isCorrect, verdict) => `${isCorrect ? '答对了' : '不对'}，答案是“${verdict}”。`,
   whyNeeded: '为什么需要原来的规则：',
   watchRun: '看看如何发生',
   watchCost: '看看代价',
@@ -122,13 +122,13 @@ export const lab: typeof english = {
       title: '本任期尚未提交就处理读请求',
       rule: '新 Leader 提交本任期的一个条目之后，才处理读请求（Raft §8）。',
       premise: '',
-      purpose: '它拥有全部已提交的条目，但在此之前并不知道哪些已经提交。',
+      purpose: '新 Leader 拥有全部已提交的条目，但在此之前并不知道哪些已经提交。',
     },
     'no-check-quorum': {
       title: '关闭 CheckQuorum',
       rule: '一个选举超时内没收到多数派的消息，Leader 就主动退位；能收到 Leader 消息的节点忽略投票请求（博士论文 §6.2、§4.2.3）。',
       premise: 'PreVote 已开启，任何一条链路都可能单独中断。',
-      purpose: '它保障的是可用性而非安全性：无法提交的 Leader 必须让位给能提交的节点。',
+      purpose: '这条规则保障的是可用性而非安全性：无法提交的 Leader 必须让位给能提交的节点。',
     },
     'revoke-without-quorum': {
       title: '不确认 Leader 身份就撤销租约',
@@ -152,7 +152,7 @@ export const lab: typeof english = {
       title: '见到更高任期仍当 Leader',
       rule: '见到更高的任期，就更新任期并转为 Follower（Raft §5.1）。',
       premise: '',
-      purpose: '否则它没赢得选举就成了新任期的 Leader，而这个任期可能已经有 Leader 了。',
+      purpose: '否则旧 Leader 没赢得选举就成了新任期的 Leader，而这个任期可能已经有 Leader 了。',
     },
     'match-from-log-length': {
       title: '把 matchIndex 设为 Leader 的日志末尾',

@@ -1,6 +1,8 @@
 /** Chinese messages of the replicated log. */
 import type { log as english } from '../en/log.ts';
 
+const STOP_LABELS: Readonly<Record<string, string>> = { shutDown: '已关闭', wiped: '已清空' };
+
 export const log: typeof english = {
   plainTitle: '日志',
   title: 'Raft 日志',
@@ -25,10 +27,10 @@ export const log: typeof english = {
   startUp: '启动',
   openStartUp: (end) => `展开 etcd 启动时写入的条目 1 到 ${end}`,
   internal: '内部条目',
-  openInternal: (first, last) => `展开条目 ${first} 到 ${last}。它们是 etcd 的内部条目，不修改任何 key`,
+  openInternal: (first, last) => `展开 etcd 的内部条目 ${first} 到 ${last}，这些条目不修改任何 key`,
   discarded: '已丢弃',
   describeDiscarded: (command, index, count) =>
-    count === 1 ? `已丢弃条目 ${index}：${command}` : `已丢弃 ${count} 个条目，其中条目 ${index} 是 ${command}`,
+    count === 1 ? `条目 ${index}（${command}）已被丢弃` : `已丢弃 ${count} 个条目，其中条目 ${index} 是 ${command}`,
   lockSteps: {
     lock: { asked: '申请：', holding: '加锁：', waiting: '排队：', released: '解锁：' },
     election: { asked: '参选：', holding: '当选：', waiting: '排队：', released: '退选：' },
@@ -51,8 +53,8 @@ export const log: typeof english = {
     follower: 'Follower',
     candidate: 'Candidate',
     preCandidate: 'PreCand.',
-    stopped: '未运行',
   },
+  down: (stopLabel) => (stopLabel === undefined ? '宕机' : (STOP_LABELS[stopLabel] ?? '已退出')),
   leaderMark: { current: 'Leader', stale: '旧 Leader' },
   entry: {
     noop: (term) => `空条目（no-op），由任期 ${term} 的新 Leader 写入`,
@@ -71,15 +73,15 @@ export const log: typeof english = {
   },
   position: (term, index) => `任期 ${term} · 索引 ${index}`,
   fill: {
-    memory: (name) => `${name}：仅在内存中`,
-    disk: (name) => `${name}：已落盘`,
-    committed: (name) => `${name}：已提交`,
-    applied: (name) => `${name}：已应用`,
+    memory: (name) => `在 ${name} 上尚未落盘`,
+    disk: (name) => `在 ${name} 上已落盘`,
+    committed: (name) => `在 ${name} 上已提交`,
+    applied: (name) => `在 ${name} 上已应用`,
   },
   madeRevision: (revision) => `revision ${revision}`,
   changedNothing: '未修改任何 key',
   example: '页面自动写入的示例数据',
-  doomed: '不可能再提交：之后的任期已提交了别的条目',
+  doomed: '之后的任期已提交了别的条目，这个条目不可能再提交',
   replacedBy: (term) => `与任期 ${term} 已提交的条目冲突`,
   absent: (name, index) => `${name} 还没有条目 ${index}`,
   compacted: (name, index, to) => `${name} 的日志已压缩到索引 ${to}，条目 ${index} 已包含在快照中`,

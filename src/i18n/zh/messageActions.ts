@@ -1,14 +1,23 @@
 /** Chinese texts of the actions that drop, delay, duplicate, hold or release messages. */
 import type { ActionSubject, ActionTexts } from '../en/actionTexts.ts';
 import type { messageActions as english } from '../en/messageActions.ts';
+import { spaced } from './clientName.ts';
 
-/** Follows a Chinese character, so a name brings its own space. */
+/** Words one group of a path, such as `n1 – n2, n3` or `n1 → n2`. */
+function between(group: string): string {
+  const [from, sign, to] = group.replaceAll(', ', '、').split(/ ([–→]) /);
+  return sign === '→' ? ` ${from} 发往 ${to} ` : ` ${from} 与 ${to} 之间`;
+}
+
+/** Says where the messages travel. It stands between a Chinese character and 的, so a name brings its own spaces. */
 function on({ names, name, link, links, path, variant }: ActionSubject): string {
-  if (links !== undefined && link === '') return links === 'all' ? '全部链路上' : ` ${path} 上`;
-  if (variant === 'all') return names.length === 0 ? '全部链路上' : ` ${names.join('、')} 之间的全部链路上`;
-  if (variant === 'oneWay' || variant === 'absent') return ` ${names.join(' → ')} 上`;
-  if (variant === 'inbound' || variant === 'outbound') return ` ${name} 的${variant === 'inbound' ? '入站' : '出站'}链路上`;
-  return link !== '' ? ` ${link} 上` : name === '' ? '多条链路上' : ` ${name} 的链路上`;
+  if (links !== undefined && link === '') return links === 'all' ? '所有链路上' : path.split('; ').map(between).join('以及');
+  if (variant === 'all') return names.length === 0 ? '所有链路上' : ` ${names.join('、')} 之间`;
+  if (variant === 'oneWay' || variant === 'absent') return ` ${names.join(' 发往 ')} `;
+  if (variant === 'inbound') return `发往 ${name} `;
+  if (variant === 'outbound') return ` ${name} 发出`;
+  if (link !== '') return ` ${link.replace('–', ' 与 ')} 之间`;
+  return name === '' ? '多条链路上' : ` ${name} 收发`;
 }
 
 function single(verb: string): ActionTexts {
@@ -17,16 +26,19 @@ function single(verb: string): ActionTexts {
     label: ({ text, variant }) => (variant === 'absent' ? [`${verb}未生效`, '未生效'] : [`${verb}一条${what(text)}`, verb]),
     done: (subject) =>
       subject.variant === 'absent'
-        ? `${verb}未生效：当时${on(subject)}没有这条${what(subject.text)}`
+        ? spaced`当时${on(subject)}的这条${what(subject.text)}不在传输中，${verb}未生效`
         : `已${verb}${on(subject)}的${subject.variant === 'outbound' ? '' : '一条'}${what(subject.text)}`,
     branchWithout: ({ text }) => `未${verb}${what(text)}`,
   };
 }
 
-function random(noun: string, active: (amount: string) => string): ActionTexts {
+function random(noun: string, ended: string, active: (amount: string) => string): ActionTexts {
   return {
     label: ({ text }) => (text === '' ? [`结束${noun}`] : [`${noun} ${text}`, noun]),
-    done: (subject) => (subject.text === '' ? `已结束${on(subject)}的${noun}` : `${on(subject).trim()}${active(subject.text)}`),
+    done: (subject) =>
+      subject.text === ''
+        ? `${on(subject).trimStart()}的消息不再${ended}`
+        : `${on(subject).trimStart()}的消息${active(subject.text)}`,
     branchWithout: ({ text }) => (text === '' ? `未结束${noun}` : `无${noun}`),
   };
 }
@@ -65,7 +77,7 @@ export const messageActions: typeof english = {
     done: describeRelease,
     branchWithout: ({ text }) => (text === '' ? '未放行消息' : `未放行 ${text}`),
   },
-  loss: random('丢包', (share) => `随机丢弃 ${share} 的消息`),
-  duplicate: random('重复', (share) => `随机重复 ${share} 的消息`),
-  reorder: random('乱序', (delay) => `的消息乱序，最多延迟 ${delay}`),
+  loss: random('丢包', '随机丢失', (share) => `有 ${share} 会随机丢失`),
+  duplicate: random('重复', '随机重复', (share) => `有 ${share} 会随机重复`),
+  reorder: random('乱序', '乱序', (delay) => `会乱序，最多延迟 ${delay}`),
 };

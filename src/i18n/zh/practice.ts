@@ -28,7 +28,7 @@ export const practice: typeof english = {
   failed: (cause) => `出题失败：${cause}`,
 
   questions: {
-    vote: '你会投票给它吗？',
+    vote: '你会投票给这个 Candidate 吗？',
     append: '你会接受这条 AppendEntries 吗？处理后你的日志是什么？',
     commit: '处理这条响应后，你的 commitIndex 是多少？',
     termAndRole: '处理这条消息后，你的任期和角色是什么？',
@@ -45,7 +45,7 @@ export const practice: typeof english = {
   votes: '已得选票',
   empty: '空',
   termsOf: (name) => `${name}：各索引处条目的任期`,
-  acknowledges: (index) => `它对应的请求把日志复制到索引 ${index}。`,
+  acknowledges: (index) => `这条响应对应的请求把日志复制到索引 ${index}。`,
 
   grant: '投票',
   deny: '不投票',
@@ -60,7 +60,7 @@ export const practice: typeof english = {
   relevantRule: (name) => `相关规则：${name}。`,
   unchanged: {
     term: (term) => `你的任期仍是 ${term}。`,
-    termNotHigher: (term) => `消息的任期 ${term} 并不比它高。`,
+    termNotHigher: (term) => `消息的任期是 ${term}，并不比你的高。`,
     candidate: '你仍是 Candidate。',
     candidateStays: (message, term) =>
       `只有更高的任期，或本任期 Leader 的 AppendEntries，才会让 Candidate 转为 Follower。这条消息（${message}，任期 ${term}）两者都不是。`,

@@ -1,5 +1,6 @@
 /** Chinese messages of the Store's details: keys, watches, leases, locks, and the selected version of a key. */
 import type { storeDetails as english } from '../en/storeDetails.ts';
+import { spaced } from './clientName.ts';
 
 export const storeDetails: typeof english = {
   label: '详情',
@@ -16,9 +17,9 @@ export const storeDetails: typeof english = {
     back: (revision) => `← 返回存储中的 revision ${revision}`,
     show: (revision) => `${revision}（在存储中查看）`,
   },
-  stopped: (name) => `${name} 未运行`,
+  stopped: (name) => `${name} 没有在运行`,
   stoppedWhy: (name) =>
-    `节点无法处理读请求，因此不显示 key。数据和日志仍在磁盘上：${name} 重启后会加载存储，并继续应用已提交的条目。`,
+    `节点无法处理读请求，因此不显示 key。数据和日志仍在磁盘上，${name} 重启后会加载存储，并继续应用已提交的条目。`,
   joining: (name) => `${name} 尚未启动`,
   joiningWhy: '该节点还没有数据，启动后会从 Leader 同步。',
   showOther: (name) => `查看 ${name}`,
@@ -58,12 +59,12 @@ export const storeDetails: typeof english = {
     behind: '节点落后。',
     behindWhy: (name, revision, clusterRevision) => `${name} 还在 revision ${revision}，集群已到 ${clusterRevision}。`,
     catchingUp: '追赶中。',
-    catchingUpWhy: (at, revision, missed) => `正在读取历史，已到 revision ${at}，最新为 ${revision}。待发送：${missed}。`,
+    catchingUpWhy: (at, revision, missed) => spaced`历史已读到 revision ${at}，最新为 ${revision}，还有${missed}待发送。`,
     blocked: '已阻塞。',
-    blockedWhy: (at, revision, missed) => `发送缓冲已满，停在 revision ${at}，最新为 ${revision}。待发送：${missed}。`,
+    blockedWhy: (at, revision, missed) => spaced`发送缓冲已满，停在 revision ${at}，最新为 ${revision}，还有${missed}待发送。`,
     missed: (count) => (count >= 1000 ? '至少 1000 个事件' : `${count} 个事件`),
     ahead: '等待中。',
-    aheadWhy: (start, revision) => `它从 revision ${start} 开始，而存储才到 ${revision}。`,
+    aheadWhy: (start, revision) => `watch 从 revision ${start} 开始，而存储才到 ${revision}。`,
     disconnected: '连接中断。',
     disconnectedWhy: (next) => (next === 0 ? '客户端正在重连。' : `客户端正在重连，将从 revision ${next} 续传。`),
     cancelled: '已取消。',
@@ -71,7 +72,7 @@ export const storeDetails: typeof english = {
     compactedWhy: (revision) =>
       `历史已压缩到 revision ${revision}，可能漏掉了事件。请重新读取 key，再从该次读取的 revision + 1 开始 watch。`,
     ended: '已结束。',
-    endedWhy: '客户端关闭了它。',
+    endedWhy: '客户端关闭了这个 watch。',
     eventInFlight: '正在推送事件。',
     range: {
       key: (key) => key,
@@ -93,7 +94,7 @@ export const storeDetails: typeof english = {
     remainingWhy: (leader) => `以 Leader ${leader} 的时钟为准。`,
     remainingAfterReset: (seconds) => `剩余 ${seconds} 秒。`,
     remainingAfterResetWhy: (leader) => `新 Leader ${leader} 重置了 TTL，并加上一个选举超时。`,
-    paused: '已暂停。',
+    paused: '计时已停止。',
     pausedWhy: '没有 Leader 时租约不会过期。',
     expired: '已过期。',
     expiredWhy: '正在通过 Raft 日志撤销。',
@@ -119,7 +120,7 @@ export const storeDetails: typeof english = {
     kinds: { lock: '锁', election: '选主' },
     order: '按 create_revision 排队',
     holds: (kind) => (kind === 'lock' ? '持有' : '当选'),
-    waits: (position) => `等待第 ${position} 位`,
+    waits: (position) => `排队第 ${position} 位`,
     otherKey: (key) => `key ${key}`,
     lease: (id) => `租约 ${id}`,
     more: (count) => `另有 ${count} 个在等待`,

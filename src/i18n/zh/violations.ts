@@ -7,11 +7,11 @@ function content({ kind, key, value }: EntrySummary, { text }: FactWording): str
   if (kind === 'put') return `“put ${text(key)} ${text(value)}”`;
   if (kind === 'delete') return `“del ${text(key)}”`;
   if (kind === 'other') return key === '' ? undefined : `“${key}”请求`;
-  return { noop: '空日志', txn: '事务', lease: '租约请求', conf: '成员变更', compact: '压缩请求' }[kind];
+  return { noop: '空条目', txn: '事务', lease: '租约请求', conf: '成员变更', compact: '压缩请求' }[kind];
 }
 
 function entry(summary: EntrySummary, wording: FactWording): string {
-  return `任期 ${summary.term} 的${content(summary, wording) ?? '日志'}`;
+  return `任期 ${summary.term} 的${content(summary, wording) ?? '条目'}`;
 }
 
 function store({ revision, changes, compactRevision, leaseCount }: StoreSummary, { text }: FactWording): string {
@@ -37,10 +37,10 @@ const facts: FactSentences = {
   voted: ({ member, term, candidate }, { name }) =>
     `${name(member)} 在任期 ${term} 投票给${candidate === member ? '自己' : ` ${name(candidate)}`}。`,
   logged: (fact, wording) => {
-    const before = fact.previous === undefined ? '' : `，前一条是${entry(fact.previous, wording)}`;
-    return `${wording.name(fact.member)} 的索引 ${fact.entry.index} 是${entry(fact.entry, wording)}${before}。`;
+    const before = fact.previous === undefined ? '' : `，前一个是${entry(fact.previous, wording)}`;
+    return `${wording.name(fact.member)} 在索引 ${fact.entry.index} 处存的是${entry(fact.entry, wording)}${before}。`;
   },
-  truncated: ({ member, index }, { name }) => `${name(member)} 删除了索引 ${index} 及之后的日志。`,
+  truncated: ({ member, index }, { name }) => `${name(member)} 删除了索引 ${index} 及之后的条目。`,
   committed: (fact, wording) => `${wording.name(fact.member)} 在索引 ${fact.entry.index} 提交了${entry(fact.entry, wording)}。`,
   commitIndex: ({ member, index }, { name }) => `${name(member)} 的 commit index 为 ${index}。`,
   applied: (fact, wording) => `${wording.name(fact.member)} 在索引 ${fact.entry.index} 应用了${entry(fact.entry, wording)}。`,
@@ -55,8 +55,8 @@ const facts: FactSentences = {
   synced: ({ member, index }, { name }) => `${name(member)} 报告日志已落盘到索引 ${index}。`,
   restartedWithout: ({ member, index }, { name }) => `${name(member)} 重启后没有条目 ${index}。`,
   acknowledged: (fact, wording) =>
-    `客户端的${content(fact.entry, wording) ?? '写入'}返回了 OK，对应索引 ${fact.entry.index}、任期 ${fact.entry.term} 的日志。`,
-  store: (fact, wording) => `${wording.name(fact.member)} 应用索引 ${fact.index} 后，${store(fact.store, wording)}。`,
+    `客户端的${content(fact.entry, wording) ?? '写入'}返回了 OK，对应索引 ${fact.entry.index}、任期 ${fact.entry.term} 的条目。`,
+  store: (fact, wording) => `${wording.name(fact.member)} 应用条目 ${fact.index} 后，${store(fact.store, wording)}。`,
   response: (fact, wording) => {
     const from = fact.member === 0 ? '收到响应' : `收到 ${wording.name(fact.member)} 的响应`;
     const result = fact.detail === undefined ? 'OK' : detail(fact.detail, wording);
@@ -83,16 +83,16 @@ export const violations: typeof english = {
   rules: {
     electionSafety: '同一任期出现两个 Leader',
     oneVote: '同一任期投了两票',
-    leaderAppendOnly: 'Leader 删除了自己的日志',
+    leaderAppendOnly: 'Leader 删除了自己的条目',
     logMatching: '两份日志的索引和任期相同，内容却不同',
     leaderCompleteness: 'Leader 缺少已提交的条目',
     stateMachineSafety: '同一索引上出现两个不同的条目',
-    quorumCommit: '日志未达到多数派就被提交',
+    quorumCommit: '条目未复制到多数派就被提交',
     committedStays: '已提交的条目被删除',
-    durability: '已报告落盘的日志在重启后丢失',
+    durability: '已报告落盘的条目在重启后丢失',
     lostWrite: '已确认的写入丢失了',
     replicaAgreement: '应用到同一索引，数据却不同',
-    applyCommitted: '日志未提交就被应用，或应用顺序错误',
+    applyCommitted: '条目未提交就被应用，或应用顺序错误',
     linearizability: '没有任何执行顺序能解释这些响应',
     revisionOrder: 'revision 与写入的先后顺序矛盾',
     readsByRevision: '读到的数据与其 revision 不符',
@@ -114,20 +114,21 @@ export const violations: typeof english = {
   consequences: {
     electionSafety:
       '索引和任期能唯一确定一个条目，前提是每个任期只有一个 Leader。两个 Leader 可以在相同的索引和任期写入不同的内容，之后的检查无法分辨。',
-    leaderAppendOnly: '所有节点都以 Leader 的日志为准。Leader 删掉的日志，Follower 也会删掉。',
+    leaderAppendOnly: '所有节点都以 Leader 的日志为准。Leader 删掉的条目，Follower 也会删掉。',
     logMatching: 'AppendEntries 只比较一处的索引和任期，就认定此前的日志全部相同。现在日志不同，检查却能通过，所以永远不会被修复。',
-    leaderCompleteness: 'Leader 会让所有节点的日志与自己一致，从而覆盖这个已提交的条目。它可能已被应用，客户端也可能已收到 OK。',
-    stateMachineSafety: '各节点执行了不同的命令，数据从此不一致。客户端读到什么，取决于它连的是哪个节点。',
+    leaderCompleteness:
+      'Leader 会让所有节点的日志与自己一致，从而覆盖这个已提交的条目。该条目可能已被应用，客户端也可能已收到 OK。',
+    stateMachineSafety: '各节点执行了不同的命令，数据从此不一致。客户端读到什么，取决于连的是哪个节点。',
     durability: '客户端收到 OK 后不会重试，并且会基于这次写入继续工作。写入丢失时，没有人会得到通知。',
-    replicaAgreement: 'Raft 从不比较数据，所以无法修复。客户端读到什么，取决于它连的是哪个节点。',
-    linearizability: '客户端不能再把集群当成一份数据。它可能根据已被别人改掉的旧值做决定，例如拿到一把已被占用的锁。',
+    replicaAgreement: 'Raft 从不比较数据，所以无法修复。客户端读到什么，取决于连的是哪个节点。',
+    linearizability: '客户端不能再把集群当成一份数据，因为可能根据已被别人改掉的旧值做决定，例如拿到一把已被占用的锁。',
     watches: '靠 watch 事件维护缓存的客户端会得到错误的副本，而且无从察觉。',
-    leases: '按时续约的客户端以为自己仍持有锁或注册信息，别的客户端却已经可以把它拿走。',
+    leases: '按时续约的客户端以为自己仍持有锁或注册信息，实际上别的客户端已经可以取而代之。',
   },
   risks: {
     oneVote: '任意两个多数派都有共同的节点。如果这个节点投了两票，两个 Candidate 就能在同一任期当选。',
-    quorumCommit: '没有这个条目的节点也能组成多数派，选出的 Leader 会覆盖它，尽管它已被提交。',
-    durability: 'Leader 把这个副本算进了多数派。日志可能已被提交，实际落盘的节点却不够。',
+    quorumCommit: '没有这个条目的节点也能组成多数派，选出的 Leader 会覆盖这个已提交的条目。',
+    durability: 'Leader 把这个副本算进了多数派。条目可能已被提交，实际落盘的节点却不够。',
   },
   facts,
   entry,

@@ -11,7 +11,7 @@ export const workload: typeof english = {
   range: (least, most) => `${least} 到 ${most}`,
   invalid: (least, most) => `请输入 ${least} 到 ${most} 的整数。`,
   start: '启动',
-  apply: '应用',
+  apply: '更新',
   stop: '停止负载',
   stopShort: '停止',
   request: '后台负载的请求',

@@ -1,6 +1,8 @@
 /** Builds the table of data, which has a row for each of the keys that matter most and a column for each member. */
+
 import { utf8Encode } from '../../base/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { stopLabelOf } from '../frame/stopLabel.ts';
 import { hasBusyClients } from '../frame/workload.ts';
 import { groupMembers, isPartlySplit } from '../selectors/logGrid.ts';
 import {
@@ -22,6 +24,8 @@ export interface DataColumn {
   readonly member: number;
   readonly name: string;
   readonly state: 'running' | 'down' | 'wiped' | 'notStarted';
+  /** Why it is down, unless it has crashed. */
+  readonly stopLabel?: string | undefined;
   /** A partition separates it from the previous column. */
   readonly isWalled: boolean;
 }
@@ -110,7 +114,7 @@ function distinctStores(stores: readonly AppliedStore[]): readonly AppliedStore[
 }
 
 function columnOf(member: MemberFrame, isWalled: boolean): DataColumn {
-  return { member: member.ordinal, name: member.name, state: stateOf(member), isWalled };
+  return { member: member.ordinal, name: member.name, state: stateOf(member), stopLabel: stopLabelOf(member)?.type, isWalled };
 }
 
 function stateOf({ health, isWiped, hasStarted }: MemberFrame): DataColumn['state'] {

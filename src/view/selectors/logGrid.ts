@@ -14,6 +14,7 @@ import type { LockContender } from '../frame/lockContenders.ts';
 import type { EntryKind, EntryText } from '../frame/logTypes.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
+import { stopLabelOf } from '../frame/stopLabel.ts';
 import { tablesOn, textsOn } from '../frame/tablesAt.ts';
 import { catchUp } from './catchUp.ts';
 import { type DiscardedEntries, discardedEntries } from './discardedEntries.ts';
@@ -62,6 +63,8 @@ export interface LogRow {
   readonly member: number;
   readonly name: string;
   readonly health: Health;
+  /** Why it is down, unless it has crashed. */
+  readonly stopLabel?: string | undefined;
   readonly role: Role;
   readonly term: number;
   /** Undefined while the member is down: the commit index is volatile state. Raft Figure 2. */
@@ -167,6 +170,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     member: member.ordinal,
     name: member.name,
     health: member.health,
+    stopLabel: stopLabelOf(member)?.type,
     role: member.role,
     term: member.term,
     commitIndex: member.health === 'up' ? member.commitIndex : undefined,

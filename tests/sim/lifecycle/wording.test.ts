@@ -13,7 +13,7 @@ test('texts without the exit reason do not say that a member crashed', async () 
   for (const messages of [ENGLISH, await loadMessages('zh')]) {
     const { log, quorum, chrome, storeDetails } = messages;
     const texts = [
-      log.roles.stopped,
+      log.down(stopLabelOf(memberOf(3, '1', 1, down))?.type),
       quorum.propagation.stopped,
       chrome.roles.stopped,
       storeDetails.stopped('n3'),

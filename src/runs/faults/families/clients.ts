@@ -10,7 +10,7 @@ const CLIENT_NUMBER: Operand<number> = { pattern: 'client ?[1-9]\\d{0,5}', read:
 export const CLIENT_FAULTS: FaultDefinitions<ClientFault['type']> = {
   pauseClient: clientRow('pauseClient', 'Pauses this client’s programs as SIGSTOP does', 'pause client 1', {
     en: 'freeze the programs of a console; its menu shows its number',
-    zh: '暂停某个终端里的程序；客户端编号见该终端的菜单',
+    zh: '挂起某个终端里的程序；客户端编号见该终端的菜单',
   }),
   resumeClient: clientRow('resumeClient', 'Resumes a paused client', 'resume client 1', { en: 'resume them', zh: '恢复这些程序' }),
   isolateClient: clientRow('isolateClient', 'Resets this client’s connections and refuses new ones', 'isolate client 1', {
@@ -39,7 +39,7 @@ function clientRow(
       if (hasClient === undefined)
         return {
           en: 'only a console can be paused or cut off; pause a real client with kill -STOP',
-          zh: '只能暂停或切断终端；真实客户端请用 kill -STOP 暂停',
+          zh: '只能挂起或切断终端；真实客户端请用 kill -STOP 挂起',
         };
       return hasClient(client) ? undefined : { en: `there is no client ${client}`, zh: `没有客户端 ${client}` };
     },

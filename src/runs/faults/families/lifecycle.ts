@@ -38,7 +38,7 @@ export const LIFECYCLE_FAULTS: FaultDefinitions<'shutdown' | 'wipe' | 'startExis
       forEachMember(
         'wipe',
         'wipe 2',
-        { en: 'delete the data directory of a stopped member', zh: '删除未运行节点的数据目录' },
+        { en: 'delete the data directory of a stopped member', zh: '删除宕机节点的数据目录' },
         MEMBERS_OR_REMOVED,
       ),
     ],

@@ -28,14 +28,14 @@ export const PROCESS_FAULTS: FaultDefinitions<'crash' | 'restart' | 'pause' | 'r
     version: 1,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Stops this member’s process as SIGSTOP does') },
-    lines: [forEachMember('pause', 'pause 1,2', { en: 'freeze the processes of members', zh: '暂停节点的进程' })],
+    lines: [forEachMember('pause', 'pause 1,2', { en: 'freeze the processes of members', zh: '挂起节点的进程' })],
   },
   resume: {
     key: 'resume',
     version: 1,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Resumes a paused member') },
-    lines: [forEachMember('resume', 'resume 1,2', { en: 'resume them', zh: '恢复已暂停的节点' })],
+    lines: [forEachMember('resume', 'resume 1,2', { en: 'resume them', zh: '让挂起的节点恢复运行' })],
   },
   electionTimeout: {
     key: 'electionTimeout',

@@ -20,7 +20,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['partition', 'split', '分区', '脑裂'],
   ['cut', 'disconnect', '切断', '断开', '断网'],
   ['heal', 'repair', 'fix', 'reconnect', 'rejoin', '修复', '恢复', '重连'],
-  ['pause', 'freeze', 'suspend', '暂停', '冻结'],
+  ['pause', 'freeze', 'suspend', '暂停', '挂起', '冻结'],
   ['resume', 'unpause', 'unfreeze'],
   ['put', 'write', '写入'],
   ['dark', 'night', '深色', '暗色', '夜间', '暗黑'],

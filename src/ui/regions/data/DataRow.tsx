@@ -61,8 +61,12 @@ export const DataRow = memo(function DataRow({ row, position, columns, keyChars,
 }, deepEqual);
 
 /** The user's text and the page's own word are kept apart, so that the value `missing` does not look like a missing key. */
-function wordsOf({ data, stage }: Messages, { state }: DataColumn, cell: DataCell | undefined): Record<'value' | 'note', string> {
-  if (state !== 'running') return { value: '', note: data.states[state] };
+function wordsOf(
+  { data, log, stage }: Messages,
+  { state, stopLabel }: DataColumn,
+  cell: DataCell | undefined,
+): Record<'value' | 'note', string> {
+  if (state !== 'running') return { value: '', note: state === 'down' ? log.down(stopLabel) : data.states[state] };
   if (cell?.value === undefined) return { value: '', note: cell?.isOld ? data.missing : data.noKey };
   return { value: replaceControlChars(cell.value) || '""', note: cell.isOld ? stage.oldValue : '' };
 }

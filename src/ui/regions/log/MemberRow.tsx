@@ -73,7 +73,7 @@ export function MemberRow(props: MemberRowProps) {
         {markers}
       </th>
       <td className={styles.commit} style={{ width: layout.commitWidth }} data-commit>
-        {row.commitIndex === undefined && row.membership !== 'joining' && messages.log.roles.stopped}
+        {row.commitIndex === undefined && row.membership !== 'joining' && messages.log.down(row.stopLabel)}
         {row.commitIndex !== undefined && hasCommitIndexes && (
           <b className={styles.commitIndex}>
             {row.commitIndex}
@@ -129,12 +129,9 @@ export interface MemberRowProps {
 
 function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): string {
   if (row.membership !== 'voter') return messages.membership[row.membership];
-  return row.catchingUp === undefined ? messages.roles[roleKey(row)] : messages.catchingUp;
-}
-
-function roleKey(row: LogRow) {
-  if (row.health !== 'up') return 'stopped' as const;
-  return row.leaderMark === 'stale' ? ('stale' as const) : row.role;
+  if (row.catchingUp !== undefined) return messages.catchingUp;
+  if (row.health !== 'up') return messages.down(row.stopLabel);
+  return messages.roles[row.leaderMark === 'stale' ? 'stale' : row.role];
 }
 
 function isSelected(target: Selectable | undefined, cell: { readonly term: number; readonly index: number }): boolean {

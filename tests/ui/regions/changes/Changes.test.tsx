@@ -91,8 +91,8 @@ test.each([
   ['cut 1,3>2', 'Cut n1, n3 → n2', '已切断 n1, n3 → n2'],
   ['cut 1-2; cut 4>3; heal all', 'Healed n1 – n2; n4 → n3', '已修复 n1 – n2; n4 → n3'],
   ['split 1,2 | 3,4,5', 'Partition: n1, n2 cut off from the others', '网络分区：n1、n2 与其他节点断开'],
-  ['hold MsgApp 1>2,3', 'Holding every MsgApp on n1 → n2, n3', ' n1 → n2, n3 上'],
-  ['hold MsgApp all; release all', 'Stopped holding MsgApp on all links', '全部链路上'],
+  ['hold MsgApp 1>2,3', 'Holding every MsgApp on n1 → n2, n3', ' n1 发往 n2、n3 的'],
+  ['hold MsgApp all; release all', 'Stopped holding MsgApp on all links', '所有链路上'],
   ['stop 2,3', 'Crash n2, n3', 'n2, n3'],
 ])('the row of `fault %s` names its members, direction and time', async (lines, english, chinese) => {
   const app = await openCluster(5);
