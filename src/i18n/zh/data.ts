@@ -10,7 +10,7 @@ export const data: typeof english = {
   states: { wiped: '已清空', notStarted: '未启动' },
   otherKeys(count, differing) {
     if (differing === undefined) return `另有 ${count} 个 key`;
-    return differing === 0 ? `其余 ${count} 个都一致` : `其余 ${count} 个中 ${differing} 个不一致`;
+    return differing === 0 ? `其余 ${count} 个都一致` : `另 ${count} 个，${differing} 个不一致`;
   },
   cell: (key, name, content) => `${name} 上的 ${key}：${content}`,
   openStore: (name) => `查看 ${name} 的 key`,

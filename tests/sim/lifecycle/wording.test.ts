@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { ENGLISH, formatHeadline, loadMessages } from '../../../src/i18n/index.ts';
 import { packRows } from '../../../src/sim/index.ts';
+import { stopLabelOf } from '../../../src/view/frame/stopLabel.ts';
 import { createRecording, explain, faultBandsIn, record, sequenceOf } from '../../../src/view/index.ts';
-import { stopLabelOf } from '../../../src/view/stageSelectors.ts';
 import { frameOf, memberOf } from '../../view/buildFrame.ts';
 import { playCase } from './playCase.ts';
 
