@@ -12,7 +12,7 @@ export function formatAction(
   description: ActionDescription,
   nameOf: (member: number) => string = memberName,
 ): FormattedAction {
-  const subject = subjectOf(description, { member: nameOf, client: messages.clientName });
+  const subject = subjectOf(description, { member: nameOf, client: messages.clientName }, messages.diagnoses.listSeparator);
   const texts = messages.actions[description.is];
   const label = texts.label(subject);
   const done = texts.done(subject);
@@ -39,7 +39,11 @@ export function formatActionRow(messages: Messages, row: Extract<ChangeRow, { ty
   const { action, member, memberRequest: request, isActive, isLeader = false } = row;
   if (request && member) return messages.changes.memberRequests(member, request.added)[request.type];
   if (action.is === 'call') return action.text;
-  const { done, active, pending } = formatAction(messages, action);
+  const leader = isLeader ? action.members[0] : undefined;
+  const { done, active, pending } = formatAction(messages, action, (ordinal) => {
+    const name = memberName(ordinal);
+    return ordinal === leader ? messages.changes.leader(name) : name;
+  });
   if (action.links === undefined && !PARTIAL_LABELS.includes(action.is)) return messages.changes.action(pending, isLeader);
   return messages.changes.action(isActive && action.links === undefined ? active : done, false);
 }

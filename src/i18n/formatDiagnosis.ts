@@ -22,7 +22,7 @@ export function formatDiagnosis(messages: Messages, diagnosis: Diagnosis, isPast
     named.length === 0 ? undefined : diagnoses.faults(named, faults.length - named.length, isPast),
     formatAdvice(messages, diagnosis, isPast),
   ];
-  return diagnoses.paragraph(sentences.filter((sentence) => sentence !== undefined));
+  return sentences.filter((sentence) => sentence !== undefined).join(diagnoses.sentenceSeparator);
 }
 
 function formatAdvice(messages: Messages, { member, advice, hasRejoined }: Diagnosis, isPast: boolean): string | undefined {

@@ -182,7 +182,13 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       // mktemp picks an unused name, so the command can be repeated.
       const moveAside = `mv ${directories} $(mktemp -d ${names.join('-')}.bak-XXX)`;
       const saveSnapshot = `etcdctl --endpoints=${names[0]}:2379 snapshot save s.db`;
-      const operands = { names: names.join(', '), numbers: hint.members.join(','), directories, moveAside, saveSnapshot };
+      const operands = {
+        names: names.join(hints.listSeparator),
+        numbers: hint.members.join(','),
+        directories,
+        moveAside,
+        saveSnapshot,
+      };
       return messages.procedures[hint.type]({ ...hint, ...operands });
     }
     case 'restoreHere':
@@ -210,7 +216,7 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'futureRevision':
       return hint.result === undefined ? hints[hint.code] : formatResult(messages, hint.result).full;
     case 'watchWithoutLeader':
-      return formatCause(messages, hints, hint) || hints.watchWithoutLeader(memberNames(hint.endpoints));
+      return formatCause(messages, hints, hint) || hints.watchWithoutLeader(memberNames(hints, hint.endpoints));
     case 'refused': {
       if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
       const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint) : '';
@@ -277,7 +283,7 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   return joinSentences(
     hints,
     first,
-    hasFact ? '' : hints.deadline(memberNames(endpoints), String(seconds)),
+    hasFact ? '' : hints.deadline(memberNames(hints, endpoints), String(seconds)),
     /^member(?!List)/.test(request) && !isUnread && !isStatedByCause ? hints.changeIsWrite : '',
     cause,
     last,
@@ -329,6 +335,6 @@ function lookalikeKind(found: string, intended: string): keyof Hints['lookalike'
 }
 
 /** Lists the endpoints by member name, without the scheme and the default client port. */
-function memberNames(endpoints: readonly string[]): string {
-  return endpoints.map((endpoint) => endpoint.replace(/^http:\/\/|:2379$/g, '')).join(', ');
+function memberNames({ listSeparator }: Hints, endpoints: readonly string[]): string {
+  return endpoints.map((endpoint) => endpoint.replace(/^http:\/\/|:2379$/g, '')).join(listSeparator);
 }

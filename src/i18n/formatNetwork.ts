@@ -1,7 +1,7 @@
 /** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
 import { memberName, unreachable } from '../base/index.ts';
 import { type ActionDescription, countLinks, groupsIn, hasLink, type NetworkEffect, type NetworkShape } from '../view/index.ts';
-import { groupLinks } from './en/actionTexts.ts';
+import { groupLinks, linkNotation } from './en/actionTexts.ts';
 import { capitalized } from './en/lists.ts';
 import type { Messages } from './en/messages.ts';
 import { type FormattedAction, formatAction } from './formatAction.ts';
@@ -11,7 +11,8 @@ type Links = NetworkShape['otherCuts'];
 /** A list of links with more characters than this moves from the statement to the details. */
 const MAX_STATED_LENGTH = 36;
 
-export const nameLinks = (links: Links): string => groupLinks(links, memberName).join('; ');
+export const nameLinks = (links: Links): string => linkNotation(groupLinks(links, memberName));
+const wordLinks = (network: Messages['network'], links: Links): string => network.links(groupLinks(links, memberName));
 const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
 
 /** `statement` is one sentence. `details` names the groups and the remaining cuts in sentences, and may be empty. */
@@ -28,13 +29,19 @@ export function networkClause({ network }: Messages, shape: NetworkShape, isPast
     case 'groups':
       return network.groups(shape.groups.length, isPast);
     case 'joinedByLink':
-      return network.joinedByLink(shape.link.map(memberName).join(' – '), isPast);
+      return network.joinedByLink(
+        network.links([{ from: [memberName(shape.link[0])], to: [memberName(shape.link[1])], isOneWay: false }]),
+        isPast,
+      );
     case 'joinedByMember':
       return network.joinedByMember(memberName(shape.member), isPast);
     case 'oneWay':
       return network.canOnly[shape.canOnly](memberName(shape.member), isPast);
     case 'links':
-      return network.cutLinks(countLinks(shape.otherCuts), fitsStatement(shape.otherCuts) ? nameLinks(shape.otherCuts) : undefined);
+      return network.cutLinks(
+        countLinks(shape.otherCuts),
+        fitsStatement(shape.otherCuts) ? wordLinks(network, shape.otherCuts) : undefined,
+      );
     default:
       return unreachable(shape);
   }
@@ -42,10 +49,10 @@ export function networkClause({ network }: Messages, shape: NetworkShape, isPast
 
 function detailClauses({ network }: Messages, shape: NetworkShape): readonly string[] {
   const { type, otherCuts } = shape;
-  if (type === 'links') return fitsStatement(otherCuts) ? [] : [network.theCutLinks(nameLinks(otherCuts))];
+  if (type === 'links') return fitsStatement(otherCuts) ? [] : [network.theCutLinks(wordLinks(network, otherCuts))];
   const groups = groupsIn(shape).map((group) => group.map(memberName));
   const outline = type === 'oneWay' ? network.oneDirection : network.groupMembers(groups);
-  return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(nameLinks(otherCuts), countLinks(otherCuts))];
+  return otherCuts.length === 0 ? [outline] : [outline, network.alsoCut(wordLinks(network, otherCuts), countLinks(otherCuts))];
 }
 
 /** Words what a gesture did, and the shape that resulted unless that is said already or the new cuts are no part of it. */
@@ -70,5 +77,5 @@ function formatChange(messages: Messages, change: NetworkEffect['change']): stri
   const { cut, healed } = change;
   if (healed.length === 0) return cut.length === 0 ? network.unchanged : action('cut', { links: cut }).done;
   if (healed === 'all' || cut.length === 0) return action('heal', { links: healed }).done;
-  return network.cutAndHealed(nameLinks(cut), nameLinks(healed));
+  return network.cutAndHealed(wordLinks(network, cut), wordLinks(network, healed));
 }

@@ -15,8 +15,8 @@ test.each([
     'n1 returns OK to your client for “put client 1”.',
     'Your client paused',
   ],
-  [CHINESE, 'Bob', 'Bob 向 n1 发送“put client 1”。', 'n1 对 Bob 的“put client 1”返回 OK。', '已暂停 Bob'],
-  [CHINESE, '应用', '应用向 n1 发送“put client 1”。', 'n1 对应用的“put client 1”返回 OK。', '已暂停应用'],
+  [CHINESE, 'Bob', 'Bob 向 n1 发送“put client 1”。', 'n1 对 Bob 的“put client 1”返回 OK。', '已挂起 Bob'],
+  [CHINESE, '应用', '应用向 n1 发送“put client 1”。', 'n1 对应用的“put client 1”返回 OK。', '已挂起应用'],
 ])('case %#: a name fits its place in a sentence', (loaded, name, ...sentences) => {
   const messages = named(loaded, name);
   const call = { client: 1, member: 1, text: 'put client 1', outcome: 'ok' };

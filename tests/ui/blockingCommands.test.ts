@@ -76,7 +76,7 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   run.act({ type: 'pauseClient', client: 1 });
   await wait(6);
   expect(headline()).toBe('Client 2 holds lock job. Client 1’s lease expired (entry 6), and client 1 does not know.');
-  expect(headline(CHINESE)).toContain('客户端 2 持有锁 job。客户端 1 的租约已过期（条目 6），客户端 1 还不知道。');
+  expect(headline(CHINESE)).toContain('客户端 2 持有锁 job。客户端 1 的租约已过期（条目 6），自己却还不知道。');
   for (const hidesOutcomes of [false, true])
     expect([1, 2].map((member) => label(member, hidesOutcomes))).toEqual([
       'lock job → lost it, unaware',
@@ -168,7 +168,7 @@ test('results name clients, but leave keys and values alone', async () => {
   expect(named(CHINESE, 'Alice')).toMatch(/^Alice 开始监听/);
   for (const client of [2, 3]) await type(client, 'lock job');
   expect(named(ENGLISH, 'Alice', 'You')).toBe('Client 3 waits: your client holds lock job.');
-  expect(named(CHINESE, 'Alice', '你', 'Bob')).toBe('Bob 正在等待：你持有锁 job。');
+  expect(named(CHINESE, 'Alice', '你', 'Bob')).toBe('你持有锁 job，Bob 正在等待。');
 });
 
 test('an ordinary key below the name blocks a lock, and a paused waiter does not learn of its turn', async () => {

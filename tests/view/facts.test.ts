@@ -1,23 +1,34 @@
 /**
  * At thousands of moments of random runs, the facts of the headline and the quorum card are those of the real members, and every
- * sentence of the page can be formatted in both languages.
+ * sentence of the page can be formatted in both languages. The Chinese ones are prose.
  *
  * @module-tag long
  */
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../src/cli/sim/claims/moments.ts';
-import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
+import { ENGLISH, formatChangeRow, formatNow, loadMessages, type Messages } from '../../src/i18n/index.ts';
 import { freshScenario } from '../../src/sim/index.ts';
-import type { Frame, MemberFrame } from '../../src/view/index.ts';
+import { changeRowsOf, type Frame, type MemberFrame, nowOf } from '../../src/view/index.ts';
 import { seedsOf } from '../scale.ts';
+import { flawsOfChinese } from './chineseProse.ts';
 import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 /** Together with the first three, these seeds reach every check. In the last, an idle leader has a fast clock. */
 const COVERING_SEEDS = [4, 7, 8, 21, 31, 37, 49, 79, 92];
 
-it('the facts are true, and no sentence has a missing value', async () => {
-  const languages = [ENGLISH, await loadMessages('zh')];
+/** The headline, the list of changes, Now, and the hints. */
+function proseOf(frame: Frame, messages: Messages): readonly string[] {
+  return [
+    ...pageSentences(frame, ['statement', 'repair', 'refusal', 'hint'], messages).map(([, sentence]) => sentence),
+    ...changeRowsOf(frame).rows.map((row) => formatChangeRow(messages, row)),
+    ...formatNow(messages, nowOf(frame)),
+  ];
+}
+
+it('the facts are true, no sentence has a missing value, and Chinese is prose', async () => {
+  const chinese = await loadMessages('zh');
+  const languages = [ENGLISH, chinese];
   /** The first failure of each kind. */
   const failures = new Map<string, string>();
   const unreached = new Set(FACT_CHECKS);
@@ -37,6 +48,7 @@ it('the facts are true, and no sentence has a missing value', async () => {
       formatted.add(situation);
       for (const [place, sentence] of languages.flatMap((messages) => pageSentences(moment.frame, undefined, messages)))
         if (/undefined|NaN|Infinity|\[object/.test(sentence)) fail(place, sentence);
+      for (const text of proseOf(moment.frame, chinese)) for (const flaw of flawsOfChinese(text)) fail(flaw, text);
     }
   }
   expect([...failures.values()]).toEqual([]);

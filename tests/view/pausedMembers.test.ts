@@ -34,7 +34,7 @@ test('the hint after a timeout', async () => {
   const hints = (messages: typeof ENGLISH) => [hintAt(messages, frameWithPaused(2), 2), hintAt(messages, frameWithPaused(2, 3), 1)];
   expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume n2/), expect.stringMatching(/resume n2 or n3/)]);
   expect(hints(await loadMessages('zh'))).toEqual([
-    expect.stringMatching(/n2 已暂停/),
+    expect.stringMatching(/n2 已挂起/),
     expect.stringMatching(/让 n2 或 n3 恢复运行/),
   ]);
 });

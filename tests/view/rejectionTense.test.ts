@@ -15,6 +15,6 @@ test.each(['newerLog', 'comparedLogs', 'voted', 'hasVote', 'laterTerm', 'leads',
     for (const isSimple of [false, true]) {
       const rejection = { ...FACTS, type, candidateTerm, overdue };
       expect(ENGLISH.headline.refused(rejection, isSimple)).not.toMatch(/\b(is|are|has|does|ends|stands)\b/);
-      expect(zh.headline.refused(rejection, isSimple)).toMatch(/当时|此前/);
+      expect(zh.headline.refused(rejection, isSimple)).toMatch(/^n1 (拒绝|忽略)了/);
     }
 });

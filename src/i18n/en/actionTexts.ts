@@ -11,8 +11,17 @@ export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant
   readonly link: string;
   /** This names the links with their direction, as in `n1 – n2; n3 → n4, n5`. It is empty if they are unknown, or all links. */
   readonly path: string;
+  /** The links of `path`, for a language that says them in words. */
+  readonly linkGroups: readonly LinkGroup[];
   /** The name of the client of a client fault. */
   client(place: NamePlace): string;
+}
+
+/** The links from each of some members to each of some others. */
+export interface LinkGroup {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly isOneWay: boolean;
 }
 
 export interface ActionTexts {
@@ -30,18 +39,22 @@ export interface ActionTexts {
   branchWithout(subject: ActionSubject): string;
 }
 
-export function subjectOf({ is: _, members, ...rest }: ActionDescription, { member: nameOf, client }: Names): ActionSubject {
+export function subjectOf(
+  { is: _, members, ...rest }: ActionDescription,
+  { member: nameOf, client }: Names,
+  listSeparator = ', ',
+): ActionSubject {
   const names = members.map(nameOf);
   const ends = members.length === 2 ? members.toSorted((a, b) => a - b) : [];
+  const between = names.length < 2 ? [] : [{ from: names.slice(0, 1), to: names.slice(1), isOneWay: rest.variant === 'oneWay' }];
+  const linkGroups = typeof rest.links === 'object' ? groupLinks(rest.links, nameOf) : between;
   return {
     ...rest,
+    linkGroups,
     names,
-    name: rest.variant === 'each' ? names.join(', ') : (names[0] ?? ''),
+    name: rest.variant === 'each' ? names.join(listSeparator) : (names[0] ?? ''),
     link: ends.map(nameOf).join('–'),
-    path:
-      typeof rest.links === 'object'
-        ? groupLinks(rest.links, nameOf).join('; ')
-        : names.join(rest.variant === 'oneWay' ? ' → ' : ' – '),
+    path: typeof rest.links === 'object' ? linkNotation(linkGroups) : names.join(rest.variant === 'oneWay' ? ' → ' : ' – '),
     client: (place) => client(Number(rest.text), place),
   };
 }
@@ -50,9 +63,10 @@ export function subjectOf({ is: _, members, ...rest }: ActionDescription, { memb
  * Takes the member with the most links, and all members that have the same ones, and then groups the rest. Two-way links come
  * first.
  */
-export function groupLinks(links: readonly (readonly [number, number])[], nameOf: Names['member']): readonly string[] {
+export function groupLinks(links: readonly (readonly [number, number])[], nameOf: Names['member']): readonly LinkGroup[] {
   const twoWay = links.filter(([from, to]) => links.some(([a, b]) => a === to && b === from));
-  const [chosen, sign] = twoWay.length > 0 ? [twoWay, '–'] : [links, '→'];
+  const isOneWay = twoWay.length === 0;
+  const chosen = isOneWay ? links : twoWay;
   const members = [...new Set(chosen.flat())].sort();
   const targetsOf = (from: number) => members.filter((to) => chosen.some(([a, b]) => a === from && b === to));
   const [targets] = members.map(targetsOf).sort((a, b) => b.length - a.length);
@@ -60,7 +74,12 @@ export function groupLinks(links: readonly (readonly [number, number])[], nameOf
   const sources = members.filter((from) => `${targetsOf(from)}` === `${targets}`);
   const isNamed = (from: number, to: number) => sources.includes(from) && targets.includes(to);
   const rest = links.filter(([from, to]) => !isNamed(from, to) && !isNamed(to, from));
-  return [`${sources.map(nameOf).join(', ')} ${sign} ${targets.map(nameOf).join(', ')}`, ...groupLinks(rest, nameOf)];
+  return [{ from: sources.map(nameOf), to: targets.map(nameOf), isOneWay }, ...groupLinks(rest, nameOf)];
+}
+
+/** `n1 – n2; n3 → n4, n5` */
+export function linkNotation(groups: readonly LinkGroup[]): string {
+  return groups.map(({ from, to, isOneWay }) => `${from.join(', ')} ${isOneWay ? '→' : '–'} ${to.join(', ')}`).join('; ');
 }
 
 /** A sentence names this many active faults, and counts the rest. */

@@ -11,6 +11,8 @@ export const changes = {
   atLive: 'Now',
   inPast: 'Then',
   action: (text: string, isLeader: boolean) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,
+  /** The leader's name within an action. English marks the leader after the action instead. */
+  leader: (name: string) => name,
   memberRequests: (member: string, added?: string) => ({
     moveLeader: `Transfer leadership to ${member}`,
     memberAdd: `Add ${member}`,

@@ -135,7 +135,8 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 export const diagnoses = {
   /** Separator between two sentences. */
   sentenceSeparator: ' ',
-  paragraph: (sentences: readonly string[]) => sentences.join(' '),
+  /** Separator between two names. */
+  listSeparator: ', ',
   request: describeRequest,
   wordRequest,
   obstacle,

@@ -1,9 +1,12 @@
 /** The network's shape, and what a gesture did to it. These are clauses, of which `formatNetwork.ts` makes sentences and rows. */
+import { linkNotation } from './actionTexts.ts';
 import { list, numberWord } from './lists.ts';
 
 type Names = readonly string[];
 
 export const network = {
+  /** The other messages take links in these words. */
+  links: linkNotation,
   groups: (count: number, isPast: boolean) =>
     isPast ? `${numberWord(count)} groups remained` : `the network is split into ${numberWord(count)} groups`,
   joinedByLink: (link: string, isPast: boolean) => `only the link ${link} ${isPast ? 'joined' : 'joins'} the two sides`,

@@ -52,7 +52,7 @@ function withClient(result: CommandResult, names: Names): string {
 }
 
 /** The statements about locks, elections and watches always have their client as their subject. */
-export function namesItsClient({ type, command }: CommandResult): boolean {
+function namesItsClient({ type, command }: CommandResult): boolean {
   return (
     ['lock', 'observer', 'watching', 'watchBehind', 'watchCompacted'].includes(type) ||
     (type === 'leaseGranted' && command !== undefined)

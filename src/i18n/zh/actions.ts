@@ -1,14 +1,26 @@
 /** Chinese texts of each kind of action. */
 import type { actions as english } from '../en/actions.ts';
-import type { ActionSubject } from '../en/actionTexts.ts';
+import type { ActionSubject, LinkGroup } from '../en/actionTexts.ts';
 import { spaced } from './clientName.ts';
 import { messageActions } from './messageActions.ts';
 
-const linksOf = ({ path, links }: ActionSubject) => (links === 'all' ? '全部链路' : path || '链路');
+/** A noun phrase that begins with a member's name, such as "n1 与 n2、n3 之间的链路". */
+export function describeLinks(groups: readonly LinkGroup[]): string {
+  const parts = groups.map(({ from, to, isOneWay }) =>
+    isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向` : `${from.join('、')} 与 ${to.join('、')} 之间`,
+  );
+  return `${parts.length > 1 ? `${parts.slice(0, -1).join('，')}，以及 ` : ''}${parts.at(-1)}的链路`;
+}
+
+function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路'): string {
+  if (links === 'all') return '所有链路';
+  if (linkGroups.length > 0) return describeLinks(linkGroups);
+  return name === '' ? unnamed : `${name} 的链路`;
+}
 
 export const actions: typeof english = {
   stop: {
-    active: ({ name }) => `${name} 未运行`,
+    active: ({ name }) => `${name} 已宕机`,
     label: ({ name }) => [`${name} 宕机`, name],
     done: ({ name }) => `${name} 宕机`,
     branch: ({ name }) => `${name} 宕机`,
@@ -52,66 +64,68 @@ export const actions: typeof english = {
     branchWithout: () => '未从备份恢复',
   },
   pause: {
-    label: ({ name }) => [`暂停 ${name}`, name],
-    done: ({ name }) => `${name} 已暂停`,
-    branch: ({ name }) => `${name} 暂停`,
-    branchWithout: ({ name }) => `${name} 未暂停`,
+    label: ({ name }) => [`挂起 ${name}`, name],
+    done: ({ name }) => `${name} 已挂起`,
+    branch: ({ name }) => `${name} 挂起`,
+    branchWithout: ({ name }) => `${name} 未挂起`,
   },
   resume: {
     label: ({ name }) => [`恢复 ${name}`, name],
-    pending: ({ name }) => `恢复运行 ${name}`,
+    pending: ({ name }) => `让 ${name} 恢复运行`,
     done: ({ name }) => `${name} 已恢复运行`,
     branch: ({ name }) => `${name} 恢复运行`,
     branchWithout: ({ name }) => `${name} 未恢复运行`,
   },
   timeout: {
     label: ({ names, name }) => (names.length === 1 ? [`${name} 超时`, name] : ['超时']),
-    pending: ({ names }) => `触发 ${names.join('、')} 选举超时`,
+    pending: ({ names }) => `触发 ${names.join('、')} 的选举超时`,
     done: ({ names, name }) => (names.length === 1 ? `${name} 选举超时` : `${names.length} 个节点同时选举超时`),
-    branch: ({ names }) => `${names.join(', ')} 超时`,
-    branchWithout: ({ names }) => `${names.join(', ')} 未超时`,
+    branch: ({ names }) => `${names.join('、')} 超时`,
+    branchWithout: ({ names }) => `${names.join('、')} 未超时`,
   },
   first: {
     label: ({ name }) => [`${name} 最先超时`, name],
     pending: ({ name }) => `让 ${name} 最先超时`,
-    done: ({ name }) => `${name} 的计时器已设为最短`,
+    done: ({ name }) => `${name} 的选举计时器已设为最短`,
     branch: ({ name }) => `${name} 最先超时`,
     branchWithout: () => '随机超时',
   },
   diskSlow: {
     label: ({ name }) => [`${name} 磁盘变慢`, '磁盘变慢', name],
-    done: ({ name, text }) => `${name} 磁盘变慢：每次 fsync ${text}`,
+    done: ({ name, text }) => `${name} 的磁盘变慢，每次 fsync 耗时 ${text}`,
     branch: ({ name }) => `${name} 磁盘变慢`,
     branchWithout: ({ name }) => `${name} 磁盘未变慢`,
   },
   diskStall: {
     label: ({ name }) => [`${name} 磁盘卡住`, '磁盘卡住', name],
-    done: ({ name }) => `${name} 磁盘卡住`,
+    pending: ({ name }) => `让 ${name} 的磁盘卡住`,
+    done: ({ name }) => `${name} 的磁盘卡住了`,
     branchWithout: ({ name }) => `${name} 磁盘未卡住`,
   },
   diskOk: {
     label: ({ name }) => [`${name} 磁盘恢复`, '磁盘恢复', name],
-    done: ({ name }) => `${name} 磁盘已恢复正常`,
+    pending: ({ name }) => `修复 ${name} 的磁盘`,
+    done: ({ name }) => `${name} 的磁盘已恢复正常`,
     branchWithout: ({ name }) => `${name} 磁盘未恢复`,
   },
   clockRate: {
     label: ({ name, text }) => [`${name} 时钟 ${text}`, `${name} ${text}`, name],
-    done: ({ name, text }) => `${name} 时钟速率 ${text}`,
+    done: ({ name, text }) => `${name} 的时钟速率变为 ${text}`,
     branchWithout: ({ name, text }) => `${name} 时钟速率未设为 ${text}`,
   },
   clockJump: {
     label: ({ name, text }) => [`${name} 时钟 ${text}`, `${name} ${text}`, name],
-    done: ({ name, text }) => `${name} 系统时间跳变 ${text}`,
-    active: ({ name, text }) => `${name} 系统时间偏差 ${text}`,
+    done: ({ name, text }) => `${name} 的系统时间跳变了 ${text}`,
+    active: ({ name, text }) => `${name} 的系统时间偏差为 ${text}`,
     branchWithout: ({ name }) => `${name} 系统时间未跳变`,
   },
   clockOk: {
-    label: ({ name }) => [`校正 ${name} 时钟`, '校正时钟', name],
-    done: ({ name }) => `${name} 时钟已校正`,
+    label: ({ name }) => [`校正 ${name} 的时钟`, '校正时钟', name],
+    done: ({ name }) => `${name} 的时钟已校正`,
     branchWithout: ({ name }) => `${name} 时钟未校正`,
   },
   cut: {
-    active: ({ path }) => (path === '' ? '全部链路已切断' : `链路 ${path} 已切断`),
+    active: (subject) => `${linksOf(subject, '部分链路')}已切断`,
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: (subject) => spaced`已切断${linksOf(subject)}`,
@@ -121,12 +135,13 @@ export const actions: typeof english = {
   isolate: {
     label: ({ name }) => [`隔离 ${name}`, '隔离', name],
     pending: ({ name }) => `隔离 ${name}`,
+    active: ({ name }) => `${name} 已被隔离`,
     done: ({ name }) => `已隔离 ${name}`,
     branch: ({ name }) => `隔离 ${name}`,
     branchWithout: ({ name }) => `未隔离 ${name}`,
   },
   split: {
-    active: ({ names, text }) => (text ? `网络分区：分成 ${text} 组` : `网络分区：${names.join('、')} 与其他节点断开`),
+    active: ({ names, text }) => (text ? `网络分成 ${text} 个分区` : `网络分区把 ${names.join('、')} 与其他节点隔开`),
     label: () => ['分区'],
     done: () => '网络已分区',
     branch: () => '网络分区',
@@ -139,29 +154,29 @@ export const actions: typeof english = {
     branchWithout: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
-    active: ({ path, text }) => spaced`${path || '所有链路'}延迟 ${text}`,
+    active: (subject) => `${linksOf(subject, '所有链路')}延迟为 ${subject.text}`,
     label: () => ['更改延迟'],
     done: (subject) =>
-      subject.variant === 'reset'
-        ? spaced`已重置${linksOf(subject)}的延迟`
-        : spaced`已将${linksOf(subject)}的延迟设为 ${subject.text}`,
+      subject.variant === 'reset' ? spaced`已重置${linksOf(subject)}延迟` : spaced`已将${linksOf(subject)}延迟设为 ${subject.text}`,
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     branchWithout: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },
   ...messageActions,
   pauseClient: {
-    label: ({ client }) => [spaced`暂停${client('within')}`, '暂停'],
-    active: ({ client }) => spaced`${client('start')}已暂停`,
-    done: ({ client }) => spaced`已暂停${client('within')}`,
-    branchWithout: ({ client }) => spaced`未暂停${client('within')}`,
+    label: ({ client }) => [spaced`挂起${client('within')}`, '挂起'],
+    active: ({ client }) => spaced`${client('start')}已挂起`,
+    done: ({ client }) => spaced`已挂起${client('within')}`,
+    branchWithout: ({ client }) => spaced`未挂起${client('within')}`,
   },
   resumeClient: {
     label: ({ client }) => [spaced`恢复${client('within')}`, '恢复'],
-    done: ({ client }) => spaced`已恢复${client('within')}`,
+    pending: ({ client }) => spaced`让${client('within')}恢复运行`,
+    done: ({ client }) => spaced`${client('start')}已恢复运行`,
     branchWithout: ({ client }) => spaced`未恢复${client('within')}`,
   },
   isolateClient: {
     label: ({ client }) => [spaced`${client('start')}断网`, '断网'],
+    pending: ({ client }) => spaced`切断${client('within')}的网络`,
     active: ({ client }) => spaced`${client('start')}已断网`,
     done: ({ client }) => spaced`已切断${client('within')}的网络`,
     branchWithout: ({ client }) => spaced`未切断${client('within')}的网络`,
@@ -173,7 +188,7 @@ export const actions: typeof english = {
   },
   workload: {
     label: ({ text }) => (text === '' ? ['停止负载', '停止'] : [`负载 ${text}/s`, `${text}/s`]),
-    done: ({ text }) => (text === '' ? '后台负载已停止' : `后台负载：每秒 ${text} 个请求`),
+    done: ({ text }) => (text === '' ? '后台负载已停止' : `后台负载每秒发出 ${text} 个请求`),
     branch: ({ text }) => (text === '' ? '负载已停止' : `负载 ${text}/s`),
     branchWithout: ({ text }) => (text === '' ? '未停止负载' : `无 ${text}/s 负载`),
   },

@@ -4,10 +4,10 @@ import { nameFaults } from '../en/actionTexts.ts';
 import { actions } from './actions.ts';
 
 export function describeFaults(faults: readonly ActionDescription[], isBlocking = false): string {
-  return faults.length === 0 ? '' : `${isBlocking ? '因故障无法推进' : '当前故障'}：${faultClause(faults)}。`;
+  return faults.length === 0 ? '' : `${isBlocking ? '受故障影响，暂时无法继续' : '当前故障'}：${faultClause(faults)}。`;
 }
 
 export function faultClause(faults: readonly ActionDescription[]): string {
   const { named, more } = nameFaults(actions, faults);
-  return `${named.join('；')}${more === 0 ? '' : `，另有 ${more} 个`}`;
+  return `${named.join('；')}${more === 0 ? '' : `；另有 ${more} 项故障`}`;
 }

@@ -8,7 +8,7 @@ import { spaced } from './clientName.ts';
 const LOSSES = { expired: '的租约已过期', revoked: '的租约被撤销', deleted: '的 key 被删除' };
 const NOT_RAFT = '这与 Raft 的 Leader 无关，转移 Leader 请用 move-leader。';
 
-const election = (name: string) => `应用层选主“${name}”`;
+const election = (name: string) => `业务选主“${name}”`;
 
 export function describeBlocking(result: BlockingResult, names: Names): ResultWording {
   const subject = names.client(result.client);
@@ -26,8 +26,8 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
     case 'watching': {
       const { clientFault, replayed, revision, isRevisionChosen } = result;
       const keys = describeKeys(result.keys);
-      if (clientFault === 'paused') return ['已暂停', spaced`${subject}已暂停，恢复之前不会读取 watch 事件。`];
-      if (clientFault === 'isolated') return ['已隔离', spaced`${subject}已被隔离，watch 收不到新事件。`];
+      if (clientFault === 'paused') return ['已挂起', spaced`${subject}已挂起，恢复之前不会读取 watch 事件。`];
+      if (clientFault === 'isolated') return ['已断网', spaced`${subject}已断网，watch 收不到新事件。`];
       const exclusion = result.keys.is === 'range' ? `这个范围不包括 ${result.keys.end}。` : '';
       const chosen = `${spaced`${subject}从 revision ${revision} 开始监听`}${keys}`;
       if (replayed > 0)
@@ -39,13 +39,13 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
       return [
         `${names.member(result.member)} 落后了`,
         spaced`${subject}的 watch 可能有延迟，因为 ${names.member(result.member)} 落后了。`,
-        `它还在 revision ${result.revision}，集群已到 ${result.clusterRevision}。`,
+        `${names.member(result.member)} 还在 revision ${result.revision}，集群已到 ${result.clusterRevision}。`,
       ];
     case 'watchCompacted':
       return [
-        '已终止：历史已压缩',
-        spaced`${subject}的 watch 已终止：所需的历史已被压缩。`,
-        `revision ${result.compactedTo} 之前的事件可能已漏掉。请重新读取，再从该次读取之后开始 watch。`,
+        '因压缩而终止',
+        spaced`${subject}的 watch 已终止，因为所需的历史已被压缩。`,
+        `revision ${result.compactedTo} 之前的事件可能已漏掉。请重新读取，再从下一个 revision 开始 watch。`,
       ];
   }
 }
@@ -65,10 +65,10 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
   switch (status.state) {
     case 'waiting': {
       const holder = ownerName(status.holder, client);
-      const place = status.position > 1 ? `排在第 ${status.position} 位。` : '';
+      const place = status.position > 1 ? spaced`${subject}排在等待队列的第 ${status.position} 位。` : '';
       return [
         spaced`等待${holder}`,
-        isPast ? spaced`${subject}排在${holder}之后等待${target}。` : spaced`${subject}正在等待：${holder}${holds}。`,
+        isPast ? spaced`${subject}排在${holder}之后，等待${target}。` : spaced`${holder}${holds}，${subject}正在等待。`,
         place,
       ];
     }
@@ -93,10 +93,10 @@ export function describeLock(status: LockStatus, client: ClientName, isPast = fa
         return [released, spaced`${subject}${released}${target}。`, next];
       }
       const role = !wasHolder ? '的排队位置' : isLock ? '' : '的当选身份';
-      const holderLoss = isUnaware ? '已失效，未察觉' : '已失效';
+      const holderLoss = isUnaware ? '已失效，尚不知情' : '已失效';
       return [
         wasHolder ? holderLoss : '失去排队位置',
-        spaced`${subject}已失去${target}${role}${isUnaware ? `，但${isPast ? '当时' : '自己'}还不知道` : ''}。`,
+        spaced`${subject}已失去${target}${role}${isUnaware ? '，自己却还不知道' : ''}。`,
         spaced`${subject}${LOSSES[cause]}（条目 ${index}）。${next}`,
       ];
     }
@@ -107,9 +107,9 @@ function describeHandOver(previous: LockDeparture, isLock: boolean, client: Clie
   const { cause, index, revision, isUnaware } = previous;
   const name = ownerName(previous, client);
   if (cause === 'released')
-    return spaced`${name}已${revision === undefined ? '' : `在 revision ${revision}`}${isLock ? '释放' : '退出'}。`;
+    return spaced`${name}已${revision === undefined ? '' : `在 revision ${revision}`}${isLock ? '释放锁' : '退出'}。`;
   if (previous.client === 0) return spaced`${name}被删除（条目 ${index}）。`;
-  return spaced`${name}${LOSSES[cause]}（条目 ${index}）${isUnaware ? spaced`，${name}还不知道` : ''}。`;
+  return spaced`${name}${LOSSES[cause]}（条目 ${index}）${isUnaware ? '，自己却还不知道' : ''}。`;
 }
 
 function ownerName(owner: LockOwner, client: ClientName): string {

@@ -8,12 +8,13 @@ export const changes: typeof english = {
   truncated: '更早的变化已不再列出，回退后可以查看。',
   goTo: '跳转到对应时刻',
   actors: { user: '你', script: '脚本', chaos: '混沌测试' },
-  ended: (line) => `“${line}”无法继续运行，页面已将它结束。`,
+  ended: (line) => `“${line}”无法继续运行，已被页面结束。`,
   atLive: '现在',
   inPast: '当时',
-  action: (text, isLeader) => `${text}${isLeader ? '（Leader）' : ''}`,
+  action: (text) => text,
+  leader: (name) => `Leader ${name}`,
   memberRequests: (member, added) => ({
-    moveLeader: `将 Leader 转移到 ${member}`,
+    moveLeader: `将 Leader 转移给 ${member}`,
     memberAdd: `添加节点 ${member}`,
     learnerAdd: `添加 Learner ${member}`,
     memberPromote: `将 ${member} 提升为投票节点`,
@@ -23,14 +24,14 @@ export const changes: typeof english = {
   now: {
     leads: (leader, term, isStill) => `Leader ${isStill ? '仍' : ''}是 ${leader}（任期 ${term}）`,
     tolerance: (count, isMore) => {
-      if (count === 0) return `${isMore ? '再' : ''}有 1 个节点故障就可能不可用`;
+      if (count === 0) return isMore ? '再有 1 个节点故障就可能无法写入' : '集群没有容错能力';
       return `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`;
     },
-    oldData: (members) => `${members.join('、')} 数据落后`,
-    removed: '它已被移除，不再接受写入',
+    oldData: (members) => `${members.join('、')} 的数据落后了`,
+    removed: '该节点已被移除，不再接受写入',
     leasesStopped: '没有 Leader，租约不会过期',
     lock: (client, name) => spaced`${client}持有锁 ${name}`,
-    writes: { kept: '已确认的写入都没有丢', lost: '有已提交的写入丢失' },
-    alarm: (alarm) => `${alarm} 告警`,
+    writes: { kept: '已确认的写入都没有丢失', lost: '有已提交的写入丢失' },
+    alarm: (alarm) => `有 ${alarm} 告警`,
   },
 };

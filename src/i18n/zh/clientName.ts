@@ -10,3 +10,8 @@ export function spaced(texts: TemplateStringsArray, ...values: readonly (string 
   const join = (left: string, right: string) => left + (NEEDS_SPACE.test(left.slice(-1) + right.charAt(0)) ? ' ' : '') + right;
   return texts.reduce((sentence, text, index) => join(join(sentence, `${values[index - 1]}`), text));
 }
+
+/** The possessive of a client's name; '' if the sentence names no client. */
+export function whose(client: string): string {
+  return client && spaced`${client}的`;
+}

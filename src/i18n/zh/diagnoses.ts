@@ -10,20 +10,20 @@ const SIDES = { old: '旧配置', new: '新配置' };
 function obstacle(member: string, fact: Obstacle): string {
   switch (fact.type) {
     case 'removed':
-      return `${member} 已从集群中移除`;
+      return `${member} 已被移出集群`;
     case 'learner':
       return `${member} 是 Learner，只处理 get --consistency=s、endpoint status 等少数请求`;
     case 'stopped':
-      return `${member} 未运行`;
+      return `${member} 已宕机`;
     case 'paused':
-      return `${member} 已暂停`;
+      return `${member} 已挂起`;
     case 'fsync':
-      return `${fact.blocked.join('、')} 阻塞在 fsync 上`;
+      return `${fact.blocked.join('、')} 卡在 fsync 上`;
     case 'link':
-      return fact.lost === 'to' ? `${member} 与 Leader ${fact.leader} 失联` : `${member} 收不到 Leader ${fact.leader} 的消息`;
+      return fact.lost === 'to' ? `${member} 连不上 Leader ${fact.leader}` : `${member} 收不到 Leader ${fact.leader} 的消息`;
     case 'election': {
       const { cause, isChange } = fact;
-      const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? '集群选不出 Leader：' : '';
+      const verdict = cause.type !== 'tooFew' && cause.claims.length > 0 ? '集群选不出 Leader。' : '';
       return `${verdict}${electionFact(cause)}${isChange ? '。提升、添加或移除节点也是写入，同样需要多数派' : ''}`;
     }
     case 'quorum':
@@ -32,9 +32,10 @@ function obstacle(member: string, fact: Obstacle): string {
 }
 
 export function tooFewReached(member: string, { side, have, includesItself, voters, needed, isHeard }: MemberShortage): string {
-  const among = `${side === undefined ? '' : SIDES[side]} ${voters} 个投票节点中的 ${have} 个${includesItself ? '（含自己）' : ''}`;
-  const rule = side === undefined ? `多数派需要 ${needed} 个` : '而新旧配置都要凑齐多数派';
-  return `${member} ${isHeard ? `的消息能发出，但只能收到${among}的响应` : `只能连通${among}`}，${rule}`;
+  const all = `${side === undefined ? '' : SIDES[side]} ${voters} 个投票节点`;
+  const some = `${have} 个${includesItself ? '（含自己）' : ''}`;
+  const rule = side === undefined ? `而多数派需要 ${needed} 个` : '而新旧配置都要凑齐多数派';
+  return `${member} ${isHeard ? `能发出消息，但${all}中只有 ${some}响应` : `只能连通${all}中的 ${some}`}，${rule}`;
 }
 
 export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: boolean, isStill = false): string {
@@ -42,22 +43,21 @@ export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: b
   const ofSide = side === undefined ? '' : `${SIDES[side]}的 `;
   const voting = isSimple ? '有投票权的' : '投票';
   const total = `${ofSide}${voters} 个${hasLearner ? voting : ''}节点`;
-  const event = isStill ? '集群仍凑不齐多数派' : '集群失去了多数派';
-  return `${isPast ? event : '凑不齐多数派'}：${sentence(shortageCause(shortage, total), isPast)}`;
+  return `${shortageCause(shortage, total)}，${isPast && isStill ? '仍然' : ''}凑不齐多数派。`;
 }
 
 function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, total = ''): string {
-  const paused = names.length === 0 ? '' : `，另有 ${names.length} 个已暂停`;
-  const noun = hasLearner ? '投票节点' : '节点';
+  const paused = names.length === 0 ? '' : `，${have === 0 ? '其中' : '另有'} ${names.length} 个已挂起`;
   switch (cause) {
     case 'processes':
-      return `${total}${have === 0 ? '没有一个' : `只有 ${have} 个`}在运行${paused}`;
+      return have === 0 ? `${total}全都没有在运行${paused}` : `${total && `${total}中`}只有 ${have} 个在运行${paused}`;
     case 'links':
-      return `${total ? `没有哪个${noun}能连通 ${needed} 个${noun}` : `各自最多连通 ${have} 个`}（含自己）${paused}`;
+      if (total) return `${total}中能互相连通的不足 ${needed} 个${paused}`;
+      return `${have === 1 ? `${hasLearner ? '投票' : ''}节点之间都连不通` : `能互相连通的最多只有 ${have} 个`}${paused}`;
     case 'stalledDisk':
       return `${names.join('、')} 的磁盘卡住了`;
     case 'slowDisk':
-      return `${names.join('、')} 在等慢速磁盘写入`;
+      return `${names.join('、')} 的磁盘太慢，还在等落盘`;
   }
 }
 
@@ -65,24 +65,20 @@ function electionFact(fact: ElectionObstacle): string {
   switch (fact.type) {
     case 'tooFew': {
       const { needed, voters, side, hasLearner } = fact;
-      const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派：`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
-      return `${among}的多数派是 ${needed} 个，${spaced`但${shortageCause(fact)}`}${hasLearner ? '；Learner 没有投票权' : ''}`;
+      const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派。`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
+      return `${among}的多数派是 ${needed} 个，${spaced`但${shortageCause(fact)}`}${hasLearner ? '。Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
-      return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `；${fact.oldLogs.join('、')} 的日志又太旧`}`;
+      return `${fact.names.join('、')} 还不知道自己已有投票权，无法发起选举${fact.oldLogs.length === 0 ? '' : `，而 ${fact.oldLogs.join('、')} 的日志又不够新`}`;
     case 'oldLogs':
-      return `只有 ${fact.names.join('、')} 能连通多数派，但${fact.names.length === 1 ? '它' : '它们'}的日志太旧`;
+      return `只有 ${fact.names.join('、')} 能连通多数派，但日志不够新`;
     case 'slow':
-      return `投票往返需要 ${durationText(fact.roundTrip)}，而选举计时器 ${durationText(fact.minTimeout)} 到 ${durationText(fact.maxTimeout)} 就会超时`;
+      return `投票往返需要 ${durationText(fact.roundTrip)}，而选举计时器过 ${durationText(fact.minTimeout)} 到 ${durationText(fact.maxTimeout)} 就会超时`;
   }
 }
 
-export function electionObstacle(fact: ElectionObstacle, isPast: boolean): string {
-  return sentence(electionFact(fact), isPast);
-}
-
-function sentence(text: string, isPast: boolean): string {
-  return `${isPast ? `当时${/^\w/.test(text) ? ' ' : ''}` : ''}${text}。`;
+export function electionObstacle(fact: ElectionObstacle, _isPast: boolean): string {
+  return `${electionFact(fact)}。`;
 }
 
 function starts({ verb, members, count }: Starts): string {
@@ -96,13 +92,13 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
   switch (fault) {
     case 'diskSlow':
     case 'diskStall':
-      return `恢复 ${names[0]} 的磁盘`;
+      return `修复 ${names[0]} 的磁盘`;
     case 'split':
       return '修复分区';
     case 'isolate':
       return `修复 ${names[0]} 的链路`;
     case 'cut':
-      return names.length === 0 ? '修复切断的链路' : `修复链路 ${names.join('–')}`;
+      return names.length === 0 ? '修复切断的链路' : `修复 ${names.join(' 与 ')} 之间的链路`;
     default:
       return `撤销“${active}”`;
   }
@@ -110,26 +106,25 @@ function repair(fault: ActionDescription['is'], names: readonly string[], active
 
 export const diagnoses: typeof english = {
   sentenceSeparator: '',
-  // The first 当时 sets the tense of the sentences after it.
-  paragraph: (sentences) =>
-    sentences.reduce((text, next) => text + (text.includes('当时') ? next.replace(/^当时[的 ]?/, '') : next), ''),
+  listSeparator: '、',
   request: describeRequest,
   wordRequest,
-  obstacle: (member, fact, isPast) => sentence(obstacle(member, fact), isPast),
+  obstacle: (member, fact) => `${obstacle(member, fact)}。`,
   electionObstacle,
   noMajority,
-  faults: (named, more, isPast) => `${isPast ? '当时' : '当前'}的故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项` : ''}。`,
+  faults: (named, more, isPast) =>
+    `${isPast ? '报错时存在' : '当前'}故障：${named.join('；')}${more > 0 ? `；另有 ${more} 项故障` : ''}。`,
   repair,
   starts,
   allSteps: (repairs, isMinimal, ask) =>
     `${[...repairs, ...(ask === undefined ? [] : [`改连 ${ask}`])].join('，并')}${isMinimal ? '' : '（不一定每项都需要）'}`,
   advice: (ways, isPast) => `${isPast ? '可以' : '请'}${ways.join('，或')}。`,
-  rejoined: (member) => `此后 ${member} 已重新连上集群，请重试。`,
+  rejoined: (member) => `${member} 后来已重新连上集群，请重试。`,
   retry: (member, isAtOnce, isPast) => {
     if (!isPast) return isAtOnce ? '请重新发送。' : '请重新发送，可能要试几次。';
     return isAtOnce
-      ? `命令结束时，${member} 能连上 Leader 和多数派，请重试。`
-      : `命令结束时，${member} 能连通多数派，请重试，可能要试几次。`;
+      ? `命令结束时，${member} 能连上 Leader 和多数派，可以重试。`
+      : `命令结束时，${member} 能连上多数派。请重试，可能要试几次。`;
   },
   pendingWrite: {
     open: '这次写入可能提交，也可能丢失。',

@@ -8,5 +8,5 @@ export const faultList: typeof english = {
   repairOf: (fault) => `修复：${fault}`,
   repairAll: '全部修复',
   pending: '播放后解除',
-  inPast: '这些是播放位置所在时刻的故障。修复会从此处新建分支。',
+  inPast: '这里列出的是播放位置上的故障，修复后会从此处新建分支。',
 };

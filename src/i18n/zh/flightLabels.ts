@@ -4,7 +4,7 @@ export const flightLabels: Messages['flightLabels'] = {
   term: (term) => `任期 ${term}`,
   commit: (index) => `提交到 ${index}`,
   noEntries: '不带条目',
-  has: (index) => `同步到 ${index}`,
+  has: (index) => `已确认 ${index}`,
   reply: '响应',
   rejected: '拒绝',
   heartbeat: '心跳',
@@ -17,7 +17,7 @@ export const flightLabels: Messages['flightLabels'] = {
   request: '请求',
   other: '消息',
   lost: (name) => `已丢失：${name}`,
-  saved: '已保存',
+  saved: '已确认',
   committed: '已提交',
   plain: {
     preVote: '会投我吗？',

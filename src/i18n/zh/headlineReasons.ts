@@ -13,31 +13,31 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
   const fsync = term(' fsync', '落盘');
   switch (reason.type) {
     case 'idle':
-      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}中任意 ${reason.tolerated} 个故障，集群仍可用。`;
     case 'heartbeats':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
     case 'noHeartbeats':
-      return `落盘完成之前，${reason.leader} 发不出心跳，也不应用日志。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
+      return `落盘完成之前，${reason.leader} 发不出心跳，也无法应用条目。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
     case 'waitsForSync': {
       const { members, syncTime, others } = reason;
       const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';
-      if (others.length > 0) return `${members.join('、')} 在等${kind}${fsync}；${faultClause(others)}。`;
-      return `${members.join('、')} 在等${kind}${fsync}，其间不发 Raft 消息，也不应用日志。`;
+      if (others.length > 0) return `${list(members)} 在等${kind}${fsync}。另外，${faultClause(others)}。`;
+      return `${list(members)} 在等${kind}${fsync}，其间发不出 Raft 消息，也无法应用条目。`;
     }
     case 'disk':
       if (Number.isFinite(reason.syncTime))
         return `每次${term(' fsync ', '落盘')}耗时 ${durationText(reason.syncTime)}，${reason.member} 落盘之后才计入多数派。`;
       return reason.isIdle
         ? `${reason.member} 暂时一切正常，到下一次写入时才会卡住。`
-        : `${reason.member} 的${term(' fsync ', '落盘操作')}不返回，提交日志时不计入多数派。`;
+        : `${reason.member} 的${term(' fsync ', '落盘操作')}一直不返回，所以提交时不能把 ${reason.member} 计入多数派。`;
     case 'clockRate':
       return reason.isLeader
         ? `Leader 每 ${durationText(reason.heartbeat)} 发一次心跳，租约会${reason.isFast ? '提前' : '推迟'}过期。`
-        : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 安全性不依赖时钟。`;
+        : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 的安全性不依赖时钟。`;
     case 'wallClock':
-      return '计时器和租约用的是单调时钟，不受影响；服务日志的时间戳会不准。';
+      return '计时器和租约用的是单调时钟，不受影响，只有服务日志的时间戳会不准。';
     case 'singleMember':
-      return '只有一个投票节点，日志在本机落盘即提交。';
+      return '只有一个投票节点，条目在本机落盘就算提交。';
     case 'faultTolerance':
       return describeTolerance(reason);
     case 'noElection':
@@ -45,7 +45,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'firstTimer':
       return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
     case 'preVote':
-      return `${reason.candidate} ${term('发起 PreVote', '先问谁愿意选它')}：有 ${reason.needed} 票才进入任期 ${reason.term}，目前 ${reason.have} 票。`;
+      return `${reason.candidate} ${term('发起 PreVote', '先试探能否当选')}，拿到 ${reason.needed} 票才会进入任期 ${reason.term}，目前有 ${reason.have} 票。`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -53,71 +53,71 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'votesLost':
       return votesLost(reason, term);
     case 'sawLaterTerm':
-      return `${reason.old} 此前还是旧任期的 Leader，发现任期 ${reason.term} 后随即退位。`;
+      return `旧 Leader ${reason.old} 发现集群已进入任期 ${reason.term}，随即退为 Follower。`;
     case 'checkQuorum':
-      return `多数派必须在一个${term('选举超时', '选举倒计时')}内响应。`;
+      return `Leader 必须在一个${term('选举超时', '选举倒计时')}内收到多数派的响应。`;
     case 'gaveUp':
-      return `从条目 ${reason.index} 起与任期 ${reason.term} 的 Leader 不一致，以 Leader 的日志为准。`;
+      return `任期 ${reason.term} 的 Leader 有不同的条目 ${reason.index}，而 Follower 要以 Leader 的日志为准。`;
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
-      return `新 Leader 的${term(' no-op ', '空白')}条目提交时，之前的条目会一并提交。${acks(reason)}`;
+      return `新 Leader 的空条目一提交，之前的条目也随之提交。${acks(reason)}`;
     case 'sent':
       return `客户端已把请求发往 ${reason.member}。`;
     case 'timedOut':
       return `${reason.member} 的选举倒计时结束，开始竞选 Leader。`;
     case 'readAsked':
-      return `${reason.member} 询问 Leader：这次读取必须包含哪些条目。`;
+      return `${reason.member} 向 Leader 询问这次读取必须包含哪些条目。`;
     case 'readConfirmed':
       return `Leader 告知 ${reason.member} 应先应用到哪个条目，再读取本地存储。`;
     case 'applied':
-      return `${reason.member} 已应用这条已提交的条目，并发出了响应。`;
+      return `${reason.member} 应用了这个已提交的条目，并发出响应。`;
     case 'responded':
       return `${reason.member} 已发出响应。`;
     case 'request':
       return describeRequest(reason.state, false, isSimple);
     case 'counting':
-      return `多数派落盘后才能提交。${acks(reason)}`;
+      return `条目在多数派上落盘后才能提交。${acks(reason)}`;
     case 'readChecks':
-      return `${reason.leader} 先向多数派确认自己仍是 Leader，避免读到旧数据。`;
+      return `${reason.leader} 先向多数派确认自己仍是 Leader，以免读到旧值。`;
     case 'onMajority':
       return onMajority(reason, term);
     case 'lostWrite':
       return `条目 ${reason.write.index} 提交后，${list(reason.write.wiped)} 的数据被清空。Raft 要求磁盘不丢数据。`;
     case 'leasesRestarted':
-      return `租约只由 Leader 计时，换 Leader 后重置为 TTL 加一个${term('选举超时', '选举倒计时')}。`;
+      return `租约只由 Leader 计时，新 Leader 会把剩余时间重置为 TTL 加一个${term('选举超时', '选举倒计时')}。`;
     case 'revoked':
       return `Leader 没有按时收到续约，于是用条目 ${reason.index} 撤销了租约 ${reason.lease}。`;
     case 'watchObstacle':
       return {
-        clientPaused: '客户端已暂停，事件要等它恢复后才会被读取。',
+        clientPaused: '客户端已挂起，恢复后才会读取这些事件。',
         clientIsolated: '客户端与所有节点都断开了。',
         disconnected: '客户端正在重连，连上后会补取错过的事件。',
-        paused: `它连的是 ${reason.member}，而 ${reason.member} 已暂停。`,
-        cutOff: `它连接的 ${reason.member} 已失联。watch 只能收到所连节点已应用的变更。`,
-        behind: `它连的是 ${reason.member}，只能收到该节点已应用的变更。`,
+        paused: `这个 watch 连接的 ${reason.member} 已挂起。`,
+        cutOff: `watch 只能收到所连节点已应用的变更，而 ${reason.member} 已失联。`,
+        behind: `这个 watch 连的是 ${reason.member}，只能收到该节点已应用的变更。`,
       }[reason.cause];
     case 'lateEvents':
       return 'watch 的事件可能延迟，但不会乱序，也不会遗漏。';
     case 'watchResumes':
-      return '客户端自动重连。若还没收到事件，就从创建 watch 时的 revision 开始。';
+      return '客户端会自动重连。还没收到过事件的 watch 从创建时的 revision 重新开始。';
     case 'watchNeedsLeader':
       return `节点连续 3 个${term('选举超时', '选举倒计时')}都没有 Leader 时，会取消 etcdctl 的 watch。`;
     case 'timeoutIsNoFailure':
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':
-      return `${reason.leader} 获得 ${reason.members} 票中的 ${reason.voters.length} 票当选：${list(reason.voters)}。`;
+      return `${reason.leader} 得到了 ${reason.members} 票中的 ${reason.voters.length} 票，来自 ${list(reason.voters)}。`;
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`
         : 'Follower 缺哪些条目，Leader 就补发哪些。';
     case 'superseded':
-      return `后来的 Leader 没有任期 ${reason.term} 的条目 ${reason.index}。`;
+      return `新 Leader 的日志里没有任期 ${reason.term} 的条目 ${reason.index}。`;
     case 'none':
       return '';
     case 'stepsDown': {
       if (reason.ignoredBy.length > 0)
-        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。若按图 2 响应，${reason.old} 就会退位`, '，它无从得知新任期')}。`;
+        return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。若按图 2 响应，${reason.old} 就会退位`, `，所以 ${reason.old} 无从得知新任期`)}。`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
       return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
@@ -125,24 +125,25 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'learnsNewTerm':
       return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
     case 'hearsNoQuorum': {
-      const silent = reason.sinceQuorumContact === 0 ? '' : `；已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${tooFewReached(reason.leader, reason)}${silent}。`;
+      const silent =
+        reason.sinceQuorumContact === 0 ? '' : `${reason.leader} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应。`;
+      return `${tooFewReached(reason.leader, reason)}。${silent}`;
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从条目 ${index} 起`);
-      const lead = reason.claims.length > 0 ? `${reason.leader} 会覆盖这些未提交的条目` : `这些条目与 ${reason.leader} 的不一致`;
-      return `${lead}：${ranges.join('，')}。`;
+      const fate = reason.claims.length > 0 ? `都没有提交，会被 ${reason.leader} 覆盖` : `与 ${reason.leader} 的不一致`;
+      return `${ranges.join('，')}的日志${fate}。`;
     }
     case 'lags':
-      return `${reason.member} 的日志同步到条目 ${reason.matchIndex}，${reason.leader} 已到 ${reason.last}，正在补发。`;
+      return `${reason.member} 只确认到条目 ${reason.matchIndex}，${reason.leader} 的日志已到 ${reason.last}，正在补发其余条目。`;
     case 'snapshot':
       return snapshotNeed(reason, isSimple);
     case 'transfer':
       return `${reason.to} 的日志已追平，不等计时结束，直接发起任期 ${reason.term + 1} 的选举。`;
     case 'transferTimeout':
-      return `超过一个${term('选举超时', '倒计时')}仍未完成，Leader 就放弃转移。`;
+      return `转移超过一个${term('选举超时', '倒计时')}还没完成，Leader 就会放弃。`;
     case 'joint':
-      return `${term('联合共识期间', '成员变更完成前')}，选举和提交需旧配置 ${reason.old} 票、新配置 ${reason.new} 票。`;
+      return `${term('联合共识期间', '成员变更完成前')}，选举和提交都需要旧配置的 ${reason.old} 票和新配置的 ${reason.new} 票。`;
     case 'alarm':
       return reason.alarm === 'nospace'
         ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
@@ -178,39 +179,40 @@ export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, 
 
 function onMajority({ index, endpoint, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {
   if (endpoint !== undefined && cannotHearLeader) return `条目 ${index} 已提交，但 ${endpoint} 收不到 Leader 的消息，尚不知情。`;
-  const next = claims.length > 0 ? `${term('commit index ', '提交进度')}随后同步给 Follower。` : '';
-  return `条目 ${index} 已提交：多数派已落盘。${next}`;
+  const next = claims.length > 0 ? `${term('commit index ', '提交进度')}随后会同步给 Follower。` : '';
+  return `条目 ${index} 已在多数派上落盘，因此已提交。${next}`;
 }
 
 /** Also shown beside the event. */
 export function refused(reason: VoteRejection, isSimple = false): string {
   const term = termsFor(isSimple);
+  const rejection = 'voter' in reason ? `${reason.voter} 拒绝了 ${reason.candidate} 的请求，因为` : '';
   switch (reason.type) {
     case 'newerLog': {
-      const { voter, index, candidate, candidateTerm, candidateIndex } = reason;
+      const { index, candidate, candidateTerm, candidateIndex } = reason;
       return reason.term === candidateTerm
-        ? `${voter} 拒绝投给 ${candidate}：当时自己的日志已到条目 ${index}，${candidate} 只到 ${candidateIndex}。`
-        : `${voter} 拒绝投给 ${candidate}：当时自己最后一个条目的任期是 ${reason.term}，${candidate} 的只有 ${candidateTerm}。`;
+        ? `${rejection}自己的日志已到条目 ${index}，而 ${candidate} 只到 ${candidateIndex}。`
+        : `${rejection}自己最后一个条目的任期是 ${reason.term}，而 ${candidate} 的只有 ${candidateTerm}。`;
     }
     case 'comparedLogs':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己的日志到条目 ${reason.index}（任期 ${reason.term}），${reason.candidate} 的到条目 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
+      return `${rejection}自己的日志到条目 ${reason.index}（任期 ${reason.term}），而 ${reason.candidate} 的到条目 ${reason.candidateIndex}（任期 ${reason.candidateTerm}）。`;
     case 'hasVote':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己${term('的 votedFor 是', '记录的选票投给了')} ${reason.vote}。`;
+      return `${rejection}自己${term('的 votedFor 是', '记录的选票投给了')} ${reason.vote}。`;
     case 'voted':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
+      return `${rejection}任期 ${reason.term} 的票已经投给了${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
     case 'laterTerm':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：当时自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
+      return `${rejection}自己已进入任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
     case 'leads':
-      return `${reason.voter} 忽略了 ${reason.candidate} 的请求：当时它自己就是 Leader。`;
+      return `${reason.voter} 忽略了 ${reason.candidate} 的请求，因为自己就是 Leader。`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.max(1, Math.ceil(ago / 100_000)) * 100_000);
       const cause = {
-        fsync: `${term('阻塞在 fsync 上时不会 tick', '磁盘阻塞时倒计时不走')}，所以当时仍认为 ${leader} 是 Leader`,
-        ticks: `${term('累计的 tick 数还不够一个选举超时', '倒计时还没走完')}，所以当时仍认为 ${leader} 是 Leader`,
-        none: `此前 ${heard}内刚收到过 Leader ${leader} 的消息`,
+        fsync: `${term('等 fsync 时不会 tick', '磁盘阻塞时倒计时不走')}，仍把 ${leader} 当作 Leader`,
+        ticks: `${term('累计的 tick 还不够一个选举超时', '倒计时还没走完')}，仍把 ${leader} 当作 Leader`,
+        none: ` ${heard}内刚收到过 Leader ${leader} 的消息`,
       }[reason.overdue ?? 'none'];
-      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求：${cause}。`;
+      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的请求，因为${cause}。`;
     }
     default:
       return unreachable(reason);
@@ -226,12 +228,12 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
   const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
   if (reason.tolerated > 0) {
     return running === reason.members
-      ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
-      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
+      ? `${quorum}，可容忍任意 ${reason.tolerated} 个节点故障。`
+      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个节点故障。`;
   }
   return running === needed
-    ? `${quorum}，目前 ${running} 个在运行，再故障就无法提交。`
-    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
+    ? `${quorum}，目前 ${running} 个在运行，再少一个就无法提交。`
+    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐了。`;
 }
 
 function votes({ candidate, needed, have, side, votesInFlight, unaware }: Reason<'votes'>): string {
@@ -273,11 +275,12 @@ export function list(names: readonly string[]): string {
 
 export function describeBreach(breach: SafetyBreach): readonly [string, string] {
   if (breach.type === 'sameTerm')
-    return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader。`, '它们可能在同一位置写入不同的日志。'];
-  if (breach.type === 'twoQuorums') return [`脑裂：${breach.leaders.join('、')} 都能提交。`, '它们各自依靠的节点没有交集。'];
+    return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader。`, '这些 Leader 可能在日志的同一位置写入不同的条目。'];
+  if (breach.type === 'twoQuorums')
+    return [`${breach.leaders.join('、')} 都能提交，出现了脑裂。`, '支持各个 Leader 的节点没有交集。'];
   const { type, member, index, term } = breach;
   const committed = `索引 ${index} 处已提交了任期 ${term} 的条目`;
   return type === 'lacks'
     ? [`${member} 缺少已提交的条目 ${index}。`, `${committed}，但 ${member} 没有这个条目。`]
-    : [`各节点提交的条目 ${index} 不一致。`, `${committed}，但 ${member} 提交的是另一条。`];
+    : [`各节点提交的条目 ${index} 不一致。`, `${committed}，但 ${member} 提交的是另一个条目。`];
 }

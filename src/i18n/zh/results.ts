@@ -6,7 +6,6 @@ import {
   type results as english,
   isEmptyRange,
   isRefusedChange,
-  namesItsClient,
   RESULT_COMMANDS,
   type ResultOfType,
   type ResultWording,
@@ -14,7 +13,7 @@ import {
   staleAnswer,
 } from '../en/results.ts';
 import { describeBlocking, describeLock } from './blockingResults.ts';
-import { spaced } from './clientName.ts';
+import { spaced, whose } from './clientName.ts';
 import { describeCluster } from './clusterResults.ts';
 import { consoleHints } from './consoleHints.ts';
 
@@ -28,21 +27,16 @@ function describe(result: CommandResult, names: Names): ResultWording {
 }
 
 function withClient(result: CommandResult, names: Names): string {
-  const client = names.client(result.client);
-  const [, statement] = describe(result, names);
-  if (namesItsClient(result)) return statement;
-  if (result.type === 'put' || ('stale' in result && result.stale !== undefined)) return spaced`${client}${statement}`;
-  if (result.type === 'failed' && result.effect !== 'diverged') return spaced`${client}的${statement}`;
-  return spaced`${client}的${result.typed ?? RESULT_COMMANDS[result.request] ?? '请求'}：${statement}`;
+  return describeOutcome(result, names, names.client(result.client))[1];
 }
 
 /** A further sentence, about a cause or a side effect that the response does not show. */
 function describeNote(result: CommandResult, member: string): string {
   if (result.divergedAt !== undefined) return `${member} 的存储从条目 ${result.divergedAt} 起与其他节点不一致。`;
   if (result.type === 'get' && result.missedCompaction !== undefined && result.stale === undefined)
-    return `集群已压缩到 ${result.missedCompaction}，但 ${member} 当时还没应用。`;
+    return `集群已压缩到 revision ${result.missedCompaction}，但 ${member} 还没应用这次压缩。`;
   if ('detached' in result && result.detached !== undefined)
-    return `${result.type === 'put' ? '' : `${result.detached.key} `}已与租约 ${shortHex(result.detached.lease)} 解绑。`;
+    return `${result.type === 'put' ? '这个 key' : result.detached.key} 已与租约 ${shortHex(result.detached.lease)} 解绑。`;
   if (result.type === 'leaseRemaining' && result.restartedIn !== undefined)
     return `任期 ${result.restartedIn} 的 Leader 当选后，TTL 已重新计时。`;
   if (result.type === 'failed' && result.request.startsWith('member') && ['unknown', 'lost'].includes(result.effect))
@@ -51,65 +45,71 @@ function describeNote(result: CommandResult, member: string): string {
   return '';
 }
 
-function describeOutcome(result: CommandResult, names: Names): ResultWording {
+/** @param who the client, as the subject of the statement. Each statement is also a whole sentence without it. */
+function describeOutcome(result: CommandResult, names: Names, who = ''): ResultWording {
   const member = names.member(result.member);
   const { revision } = result;
   const entry = result.entry === undefined ? '' : `（条目 ${result.entry.index}）`;
-  const at = `revision ${revision}${entry}。`;
+  const at = `对应 revision ${revision}${entry}`;
   const logged = result.entry === undefined ? '' : `对应日志条目 ${result.entry.index}。`;
   switch (result.type) {
     case 'put': {
-      const value = result.value === undefined ? '的值不变' : `= ${result.value}`;
-      const version = result.version === undefined ? '' : `，version ${result.version}`;
-      return [`rev ${revision}`, `写入成功：${result.key} ${value}。`, `revision ${revision}${version}${entry}。`];
+      const value = result.value === undefined ? '，值保持不变' : ` = ${result.value}`;
+      const version = result.version === undefined ? '' : `，key 的 version 是 ${result.version}`;
+      return [`rev ${revision}`, spaced`${who}成功写入 ${result.key}${value}。`, `这次写入${at}${version}。`];
     }
     case 'get':
-      return orStale(describeGet(result, member), result, member);
+      return orStale(describeGet(result, member, who), result, member, who);
     case 'delete':
-      if (isEmptyRange(result.range)) return ['删除 0 个', '范围为空，什么也没删除。', EMPTY_RANGE];
+      if (isEmptyRange(result.range)) return ['删除 0 个', spaced`${who}指定的范围是空的，没有删除任何 key。`, EMPTY_RANGE];
       return result.count === 0
-        ? ['删除 0 个', '没有匹配的 key，什么也没删除。', `revision 仍是 ${revision}。`]
-        : [`删除 ${result.count} 个`, `删除了 ${result.count} 个 key。`, at];
+        ? ['删除 0 个', spaced`${who}没有找到要删除的 key。`, `revision 仍是 ${revision}。`]
+        : [`删除 ${result.count} 个`, spaced`${who}删除了 ${result.count} 个 key。`, `这次删除${at}。`];
     case 'txn': {
-      if (result.isEnqueue) return ['已排队', `“${result.command}”的 key 已在队列中。`, `${at}先创建的 key 排在前面。`];
+      if (result.isEnqueue)
+        return ['已排队', `${whose(who)}“${result.command}”已把 key 排入队列。`, `这个 key ${at}，先创建的排在前面。`];
       const short = result.succeeded ? 'SUCCESS' : 'FAILURE';
-      return orStale([short, describeBranch(result), describeEffect(result.changes, revision, entry) ?? at], result, member);
+      const effect = describeEffect(result.changes, revision, entry) ?? `这个事务${at}。`;
+      return orStale([short, whose(who) + describeBranch(result), effect], result, member, who);
     }
     case 'compaction':
-      return [`已压缩到 ${revision}`, ...describeCompaction(revision)];
+      return [`已压缩到 ${revision}`, spaced`${who}完成了压缩，${describeCompaction(revision)}`, '各 key 的当前值不受影响。'];
     case 'leaseGranted':
       if (result.command !== undefined)
         return ['准备中', spaced`${names.client(result.client)}已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
-      return [`TTL ${result.ttl} 秒`, `已创建 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
+      return [`TTL ${result.ttl} 秒`, spaced`${who}创建了一个 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
     case 'leaseRenewed':
-      return [`已续约，TTL ${result.ttl} 秒`, `租约 ${result.lease} 已续约，TTL 重置为 ${result.ttl} 秒。`];
+      return [`已续约，TTL ${result.ttl} 秒`, spaced`${who}续约成功，租约 ${result.lease} 的 TTL 重置为 ${result.ttl} 秒。`];
     case 'leaseRemaining':
       if (result.ttl < 0)
         return [
           `${-result.ttl} 秒前到期`,
-          `查询时租约 ${result.lease} 已到期 ${-result.ttl} 秒。`,
-          '撤销操作提交之前，租约和它的 key 都还在。',
+          spaced`${who}查到租约 ${result.lease} 已到期 ${-result.ttl} 秒。`,
+          '撤销操作提交之前，租约和绑定的 key 都还在。',
         ];
-      return [`剩余 ${result.ttl} 秒`, `查询时租约 ${result.lease} 还剩 ${result.ttl} 秒。`];
+      return [`剩余 ${result.ttl} 秒`, spaced`${who}查到租约 ${result.lease} 还剩 ${result.ttl} 秒。`];
     case 'leaseRevoked': {
       const changes = result.changes === undefined ? '' : `，${describeChanges(result.changes)}`;
-      return ['已撤销', `已撤销租约${changes}。`, `租约 ${result.lease}，${at}`];
+      return ['已撤销', spaced`${who}撤销了租约${changes}。`, `撤销的是租约 ${result.lease}，${at}。`];
     }
     case 'leaseList':
-      return describeLeaseList(result, member);
+      return describeLeaseList(result, member, who);
     case 'leaseMissing': {
       const state = { expired: '已过期', revoked: '已被撤销', missing: '不存在' }[result.cause ?? 'missing'];
-      return [`租约${state}`, `租约 ${result.lease} ${state}${result.request === 'put' ? '，这次 put 没有写入' : ''}。`];
+      const consequence = result.request === 'put' ? '，这次 put 没有写入' : '';
+      return [`租约${state}`, spaced`${who}指定的租约 ${result.lease} ${state}${consequence}。`];
     }
     case 'compacted':
       return result.request === 'compaction'
-        ? ['此前已压缩', `此前已压缩到 revision ${result.compactedTo ?? `${revision} 或之后`}。`]
-        : ['已被压缩', `revision ${revision} 已被压缩，无法再读取。`];
-    case 'futureRevision':
-      if (result.isBehind) return [`还没有 rev ${revision}`, `集群已有 revision ${revision}，但 ${member} 当时还没同步到。`];
-      return [`还没有 rev ${revision}`, `当时还没有 revision ${revision}，无法${result.request === 'range' ? '读取' : '压缩'}。`];
+        ? ['已压缩过', spaced`${who}请求压缩，但历史已经压缩到 revision ${result.compactedTo ?? `${revision} 或之后`}。`]
+        : ['已被压缩', spaced`${who}要读的 revision ${revision} 已被压缩，无法再读取。`];
+    case 'futureRevision': {
+      const absence = result.isBehind ? `已经存在，但 ${member} 还没追上` : '还不存在';
+      const verb = result.request === 'compaction' ? '压缩到' : '读';
+      return [`还没有 rev ${revision}`, spaced`${who}要${verb}的 revision ${revision} ${absence}。`];
+    }
     case 'failed':
-      return describeFailure(result, member);
+      return describeFailure(result, member, who);
     case 'lock':
     case 'observer':
     case 'watching':
@@ -117,87 +117,90 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
     case 'watchCompacted':
       return describeBlocking(result, names);
     default:
-      return describeCluster(result, member);
+      return describeCluster(result, member, who);
   }
 }
 
 function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<'txn'>): string {
-  if (!succeeded) return `${falseCompare ?? 'compare'} 不成立，执行了 failure 分支。`;
-  if (compareCount === 0) return '没有 compare，直接执行了 success 分支。';
-  return `compare ${compareCount === 1 ? '' : '全部'}成立，执行了 success 分支。`;
+  if (!succeeded) return `事务执行了 failure 分支，因为${falseCompare ? ` ${falseCompare} ` : '有比较条件'}不成立。`;
+  if (compareCount === 0) return '事务没有比较条件，直接执行了 success 分支。';
+  return `事务满足${compareCount === 1 ? '' : '全部'}比较条件，执行了 success 分支。`;
 }
 
-function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {
+function describeGet(result: ResultOfType<'get'>, member: string, who: string): ResultWording {
+  const { count, returned, pair, range, revision, isPast } = result;
   const keys = `${count} 个 key`;
-  const at = `读自 revision ${revision}`;
-  if (isEmptyRange(range)) return ['范围为空', `范围为空，${member} 没有返回任何 key。`, EMPTY_RANGE];
-  if (count === 0) return ['没有查到 key', `${member} 没有查到匹配的 key。`, `${at}。`];
-  if (returned === undefined) return [keys, `${member} 上共匹配 ${keys}。`, `${at}。`];
-  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${member} 返回了 ${keys} 中的 ${returned} 个。`, `${at}。`];
-  if (pair === undefined) return [keys, `${member} 返回了 ${keys}。`, `${at}。`];
+  const read = spaced`${who}从 ${member} 读到`;
+  const at = `这次读的是 revision ${revision} 的数据`;
+  if (isEmptyRange(range)) return ['范围为空', spaced`${who}指定的范围是空的，${member} 没有返回任何 key。`, EMPTY_RANGE];
+  if (count === 0)
+    return ['没有查到 key', spaced`${who}在 ${member} 上没有查到${range?.rangeEnd ? '匹配的' : '指定的'} key。`, `${at}。`];
+  if (returned === undefined) return [keys, spaced`${who}在 ${member} 上查到 ${count} 个匹配的 key。`, `${at}。`];
+  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${read} ${keys} 中的 ${returned} 个。`, `${at}。`];
+  if (pair === undefined) return [keys, `${read} ${keys}。`, `${at}。`];
   const { key, value, version } = pair;
-  return [
-    range?.rangeEnd === '' ? value : `${key}=${value}`,
-    `${member} 返回：${isPast ? `revision ${revision} 时 ` : ''}${key} = ${value}。`,
-    `${isPast ? '当时是 ' : `${at}，`}version ${version}。`,
-  ];
+  const short = range?.rangeEnd === '' ? value : `${key}=${value}`;
+  if (isPast) return [short, `${read} ${key} 在 revision ${revision} 的值是 ${value}。`, `这个值的 version 是 ${version}。`];
+  return [short, `${read} ${key} = ${value}。`, `${at}，key 的 version 是 ${version}。`];
 }
 
-function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string): ResultWording {
+function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, member: string, who: string): ResultWording {
   if (result.stale === undefined) return wording;
   const { key, value, revision } = result.stale;
   const answer = staleAnswer(result);
-  const answered = answer === null ? `查不到 ${key}，但它` : `返回 ${answer}，但 ${key} `;
+  const read = answer === null ? `在 ${member} 上没有查到 ${key}，其实` : `从 ${member} 读到旧值 ${answer}，其实`;
   return [
-    `${wording[0]}（旧数据）`,
+    `${wording[0]}（旧值）`,
     answer === undefined
-      ? `读到旧数据：${member} 漏掉了 ${key} 的修改。`
-      : `读到旧数据：${member} ${answered}${value === undefined ? '已被删除' : `已是 ${value}`}。`,
-    `${member} 读的是本地 revision ${result.revision} 的数据，而 ${key} 已在 revision ${revision} 被修改。`,
+      ? spaced`${who}从 ${member} 读到旧值，没有看到 ${key} 的修改。`
+      : spaced`${who}${read} ${key} ${value === undefined ? '已被删除' : `已经是 ${value}`}。`,
+    `${member} 的本地存储还停在 revision ${result.revision}，而 ${key} 在 revision ${revision} 被修改过。`,
   ];
 }
 
-function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string): ResultWording {
+function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string, who: string): ResultWording {
   const leases = `${count} 个租约`;
-  if (stale === undefined) return [leases, `${member} 返回了 ${leases}。`];
+  const found = spaced`${who}在 ${member} 上${count === 0 ? '没有查到租约' : `查到 ${leases}`}`;
+  if (stale === undefined) return [leases, `${found}。`];
   const change = { granted: '已创建', expired: '已过期', revoked: '已被撤销' }[stale.change];
   return [
-    `${leases}（旧数据）`,
-    `读到旧数据：${member} 返回了 ${leases}。`,
-    `它还不知道租约 ${stale.lease} ${change}（条目 ${stale.index}）。`,
+    `${leases}（已过时）`,
+    `${found}，但这个结果已经过时。`,
+    `该节点还不知道租约 ${stale.lease} ${change}（条目 ${stale.index}）。`,
   ];
 }
 
-function describeFailure(result: ResultOfType<'failed'>, member: string): ResultWording {
+function describeFailure(result: ResultOfType<'failed'>, member: string, who: string): ResultWording {
   const { request, command, cause, error, effect, revision, entry, refusedRead } = result;
   const [short, verb] = FAILURES[cause];
-  const within = command === undefined ? '' : `“${command}”的 `;
-  const subject = result.typed === undefined ? `${within}${RESULT_COMMANDS[request] ?? ''} 请求` : `“${result.typed}”`;
+  const owner = command === undefined ? whose(who) : spaced`${who}${who && '执行'}“${command}”${who && '时'}发出的`;
+  const subject =
+    result.typed === undefined ? spaced`${owner}${RESULT_COMMANDS[request] ?? ''}请求` : `${whose(who)}“${result.typed}”`;
   const empty = refusedRangeOf(result);
   if (empty !== undefined)
     return [
       '范围为空',
-      `${subject}失败：从 ${empty.key} 到 ${empty.end} 的范围是空的。`,
+      `${subject}失败了，因为从 ${empty.key} 到 ${empty.end} 的范围是空的。`,
       `两个参数表示一个范围，不是两个 key。${EMPTY_RANGE}`,
     ];
-  const failure = `${subject}${verb}${cause === 'error' ? `：${error}` : ''}`.trimStart();
-  const unknown = '客户端无法知道是否生效。';
+  const failure = `${subject}${verb}${cause === 'error' ? `，报错“${error}”` : ''}`;
+  const unknown = '客户端无法知道请求是否生效。';
   switch (effect) {
     case 'none':
       return [short, `${failure}。`];
     case 'unknown':
       return [short, `${failure}。`, unknown];
     case 'applied':
-      return [short, `${failure}，但它已生效。`, `实际已在 revision ${revision} 生效，客户端无从得知。`];
+      return [short, `${failure}，但其实已经生效。`, `这次写入对应 revision ${revision}，只是客户端无从得知。`];
     case 'committed':
-      return [short, `${failure}。`, `${unknown}实际上条目 ${entry?.index} 已提交，没有修改任何 key。`];
+      return [short, `${failure}。`, `${unknown}实际上条目 ${entry?.index} 已提交，但没有修改任何 key。`];
     case 'lost':
-      return [short, `${failure}。`, '写入已丢失，客户端无从得知。'];
+      return [short, `${failure}。`, '这次写入已丢失，但客户端无从得知。'];
     case 'diverged':
       return [
         `仅在 ${member} 上失败`,
-        `只有 ${member} 拒绝了 txn，导致数据不一致。`,
-        `txn ${REFUSED_READS[refusedRead ?? 'futureRevision']}，其他节点却照常写入（etcd 3.6 的 bug）。`,
+        `${whose(who)}事务只在 ${member} 上被拒绝，导致各节点数据不一致。`,
+        `这个事务${REFUSED_READS[refusedRead ?? 'futureRevision']}，其他节点却照常写入（etcd 3.6 的 bug）。`,
       ];
   }
 }
@@ -209,16 +212,16 @@ const REFUSED_READS = {
 };
 
 const FAILURES = {
-  timeout: ['已超时', '超时'],
-  canceled: ['已取消', '被取消'],
-  connection: ['连接断开', '的连接断开'],
+  timeout: ['已超时', '超时了'],
+  canceled: ['已取消', '被取消了'],
+  connection: ['连接断开', '还没收到响应，连接就断开了'],
   error: ['失败', '失败'],
 } as const;
 
 function describeEffect(changes: KeyChanges | undefined, revision: number, entry: string): string | undefined {
   if (changes === undefined) return undefined;
   const isWritten = changes.put.names.length + changes.deleted.names.length > 0;
-  return `${describeChanges(changes)}：revision ${isWritten ? '' : '仍是 '}${revision}${entry}。`;
+  return spaced`这个事务${describeChanges(changes)}，${isWritten ? '对应 revision' : 'revision 仍是'} ${revision}${entry}。`;
 }
 
 export function describeChanges({ put, deleted }: KeyChanges): string {
@@ -227,6 +230,6 @@ export function describeChanges({ put, deleted }: KeyChanges): string {
   return [...phrase('写入了', put), ...phrase('删除了', deleted)].join('，') || '没有修改任何 key';
 }
 
-export function describeCompaction(revision: number): readonly [string, string] {
-  return [`revision ${revision} 之前的历史已无法读取或 watch。`, '各 key 的当前值不受影响。'];
+export function describeCompaction(revision: number): string {
+  return `revision ${revision} 之前的历史已无法读取或 watch。`;
 }

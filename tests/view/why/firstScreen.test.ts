@@ -95,10 +95,10 @@ it('follows two writes in a minority until they are discarded', () => {
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
     "x = 2 为什么被丢弃？
     它从未复制到多数派，所以没有它的节点也能当选。Follower 会删除与 Leader 冲突的日志。
-    网络分区：n1、n2 与其他节点断开
+    网络分区把 n1、n2 与其他节点隔开
     n1 将它追加到索引 2，只有 n1、n2 落盘。
     没有它的 n3 在任期 2 当选，并提交了自己的条目 2。
-    已修复 n1, n2 – n3, n4, n5
+    已修复 n1、n2 与 n3、n4、n5 之间的链路
     n1、n2 删除条目 2，与 n3 的日志保持一致。"
   `);
 });

@@ -28,7 +28,7 @@ it('explains a premature membership change', async () => {
   const early = { code: 'unhealthy', request: 'memberAdd', endpoints } as const;
   expect(format(early)).toMatch(/connected for 5 s\. Retry 5 s .* after/);
   expect(format(diagnose(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
-  expect(formatHint(await loadMessages('zh'), diagnose(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
+  expect(formatHint(await loadMessages('zh'), diagnose(early))).toMatch(/5 秒.*通往 n3 的链路已切断。$/);
 });
 
 it('notes that a key missing at an old revision may exist now', () => {
@@ -69,7 +69,7 @@ it('reports an unknown outcome as soon as it is decided, and not before', async 
   expect(hintText(laterFrame('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} It was later committed as entry 5\\.$`));
   // Nothing has overwritten it, but a newer term has committed at a lower index.
   expect(hintText(laterFrame('1 1 1 2', 4))).toMatch(/It was later lost and will never commit\.$/);
-  expect(formatHint(await loadMessages('zh'), withSettledIndex(hint, 4))).toMatch(/它后来已提交（日志索引 4）。$/);
+  expect(formatHint(await loadMessages('zh'), withSettledIndex(hint, 4))).toMatch(/后来这次写入提交了（条目 4）。$/);
 });
 
 it('a member that crashed during a write may have persisted it, unlike one that was never running', () => {

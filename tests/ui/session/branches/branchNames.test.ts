@@ -68,9 +68,9 @@ test('every kind of action has a name in both languages', async () => {
   ]);
   expect(shownText(await loadMessages('zh'))).toEqual([
     'n3 未启动',
-    'n3 未暂停',
+    'n3 未挂起',
     'n3 未恢复运行',
-    'n1, n3 未超时',
+    'n1、n3 未超时',
     '未切断 n1–n2',
     '未隔离 n4',
     '未分区',
