@@ -20,7 +20,6 @@ function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路')
 
 export const actions: typeof english = {
   stop: {
-    active: ({ name }) => `${name} 已宕机`,
     label: ({ name }) => [`${name} 宕机`, name],
     done: ({ name }) => `${name} 宕机`,
     branch: ({ name }) => `${name} 宕机`,

@@ -84,7 +84,7 @@ function describeMembers(result: ResultOfType<'members'>, member: string, who: s
     const rule = voters === 1 ? '唯一的投票节点自己就是多数派' : `多数派是 ${majority}`;
     return [
       members,
-      spaced`${who}从 ${member} 查到集群有 ${members}，宕机的也算在内。`,
+      spaced`${who}从 ${member} 查到集群有 ${members}，没有在运行的也算。`,
       `${rule}。列表中的 false 表示“不是 Learner”。${note}`,
     ];
   }

@@ -234,7 +234,7 @@ export const consoleHints: typeof english = {
     leaseNotFound: '租约不存在，可能已过期或被撤销。',
     noLeader: '该节点不知道谁是 Leader。',
     leaderChanged: '请求等待期间发生了 Leader 切换。',
-    stopped: '该节点已宕机。',
+    stopped: '该节点没有在运行。',
     timeout: '未能及时得到多数派的响应。',
     timeoutDueToLeaderFail: '请求处理期间 Leader 发生故障。',
     timeoutDueToConnectionLost: '请求处理期间，该节点与 Leader 的连接中断。',

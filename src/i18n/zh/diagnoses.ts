@@ -14,7 +14,7 @@ function obstacle(member: string, fact: Obstacle): string {
     case 'learner':
       return `${member} 是 Learner，只处理 get --consistency=s、endpoint status 等少数请求`;
     case 'stopped':
-      return `${member} 已宕机`;
+      return `${member} 没有在运行`;
     case 'paused':
       return `${member} 已挂起`;
     case 'fsync':
@@ -46,14 +46,16 @@ export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: b
   return `${shortageCause(shortage, total)}，${isPast && isStill ? '仍然' : ''}凑不齐多数派。`;
 }
 
-function shortageCause({ cause, names, have, needed, hasLearner }: VoterShortage, total = ''): string {
-  const paused = names.length === 0 ? '' : `，${have === 0 ? '其中' : '另有'} ${names.length} 个已挂起`;
+function shortageCause({ cause, names, have, needed, hasLearner, side }: VoterShortage, total = ''): string {
+  const paused = names.length === 0 ? '' : `，${have === 0 ? '' : '另'}有 ${names.length} 个已挂起`;
+  const noun = hasLearner ? '投票节点' : '节点';
   switch (cause) {
     case 'processes':
-      return have === 0 ? `${total}全都没有在运行${paused}` : `${total && `${total}中`}只有 ${have} 个在运行${paused}`;
+      if (have === 0) return `${side === undefined ? '' : `${SIDES[side]}中`}没有${noun}在运行${paused}`;
+      return `${total && `${total}中`}只有 ${have} 个在运行${paused}`;
     case 'links':
       if (total) return `${total}中能互相连通的不足 ${needed} 个${paused}`;
-      return `${have === 1 ? `${hasLearner ? '投票' : ''}节点之间都连不通` : `能互相连通的最多只有 ${have} 个`}${paused}`;
+      return `${have === 1 ? `${noun}之间都连不通` : `能互相连通的最多只有 ${have} 个`}${paused}`;
     case 'stalledDisk':
       return `${names.join('、')} 的磁盘卡住了`;
     case 'slowDisk':

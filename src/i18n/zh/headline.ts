@@ -39,7 +39,7 @@ function leaderStatus(status: LeaderStatus): string {
     case 'noLeaderYet':
       return '尚未选出 Leader。';
     case 'noLeader':
-      return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已挂起' : '已宕机'}`}，需要重新选举。`;
+      return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已挂起' : '没有在运行'}`}，需要重新选举。`;
     case 'noElection': {
       const cause = { oldLogs: '日志不够新，', slow: '消息传得太慢，', tooFew: '', unpromoted: '' };
       return `${cause[status.obstacle?.type ?? 'tooFew']}没有节点能赢得选举。`;
@@ -68,8 +68,7 @@ function severalWrites(writes: NamedWrites, fate: string, isRow: boolean): strin
 
 /** A put comes as its key and value, and any other write as its command, in quotes. */
 function nameWrite(write: string, who: string): string {
-  if (write.startsWith('“')) return who === '' ? `${write}这次操作` : `${whose(who)}${write}操作`;
-  return who === '' ? `${write} 这次写入` : spaced`${who}写入的 ${write} `;
+  return write.startsWith('“') ? `${whose(who)}${write}操作` : spaced`${who}写入的 ${write} `;
 }
 
 function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple, isPast = false }: ActivityStyle): string {
@@ -183,7 +182,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
       return news.later ? severalWrites(news, fate, isPast) : `${nameWrite(news.write, who)}${fate}。`;
     }
     case 'conflicts':
-      return `${list(news.members)} 的日志与 Leader 的有冲突。`;
+      return `${list(news.members)} 的日志与 Leader 存在冲突。`;
     case 'fallsBehind':
       return `${list(news.members)} ${tense('的进度落后了', '的进度开始落后')}。`;
     case 'transfer':
@@ -197,7 +196,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'joint':
       return `集群${tense('正在进行', '开始')}成员变更，需要新旧两个多数派都同意。`;
     case 'stopped':
-      return `${list(news.members)} ${tense('已宕机', '宕机了')}。`;
+      return `${list(news.members)} ${tense('没有在运行', '停止了运行')}。`;
     case 'paused':
       return `${list(news.members)} ${tense('已', '被')}挂起。`;
     case 'blocked':

@@ -130,9 +130,9 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `${tooFewReached(reason.leader, reason)}。${silent}`;
     }
     case 'overwrites': {
-      const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从条目 ${index} 起`);
-      const fate = reason.claims.length > 0 ? `都没有提交，会被 ${reason.leader} 覆盖` : `与 ${reason.leader} 的不一致`;
-      return `${ranges.join('，')}的日志${fate}。`;
+      const starts = reason.conflicts.map(({ members, index }) => `在 ${list(members)} 上从条目 ${index} 开始`);
+      if (reason.claims.length === 0) return `与 ${reason.leader} 的冲突${starts.join('，')}。`;
+      return `冲突${starts.join('，')}，这些未提交的条目会被 ${reason.leader} 覆盖。`;
     }
     case 'lags':
       return `${reason.member} 只确认到条目 ${reason.matchIndex}，${reason.leader} 的日志已到 ${reason.last}，正在补发其余条目。`;

@@ -17,7 +17,7 @@ export const network: typeof english = {
     receive: (member) => `${member} 能收到消息，但发不出消息`,
   },
   cutLinks: (count, links) => (links ? `${links}已切断` : `有 ${count} 条链路被切断`),
-  theCutLinks: (links) => `切断的是 ${links}`,
+  theCutLinks: (links) => `断开的是 ${links}`,
   groupMembers: sides,
   oneDirection: '该节点的链路都被单向切断了',
   alsoCut: (links) => `另外，${links}也已切断`,

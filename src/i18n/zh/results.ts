@@ -154,13 +154,13 @@ function orStale(wording: ResultWording, result: ResultOfType<'get' | 'txn'>, me
     answer === undefined
       ? spaced`${who}从 ${member} 读到旧值，没有看到 ${key} 的修改。`
       : spaced`${who}${read} ${key} ${value === undefined ? '已被删除' : `已经是 ${value}`}。`,
-    `${member} 的本地存储还停在 revision ${result.revision}，而 ${key} 在 revision ${revision} 被修改过。`,
+    `${member} 读的是本地 revision ${result.revision} 的数据，而 ${key} 在 revision ${revision} 已被修改。`,
   ];
 }
 
 function describeLeaseList({ count, stale }: ResultOfType<'leaseList'>, member: string, who: string): ResultWording {
   const leases = `${count} 个租约`;
-  const found = spaced`${who}在 ${member} 上${count === 0 ? '没有查到租约' : `查到 ${leases}`}`;
+  const found = spaced`${who}在 ${member} 上查到 ${leases}`;
   if (stale === undefined) return [leases, `${found}。`];
   const change = { granted: '已创建', expired: '已过期', revoked: '已被撤销' }[stale.change];
   return [

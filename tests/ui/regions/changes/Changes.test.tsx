@@ -94,7 +94,7 @@ test.each([
   ['hold MsgApp 1>2,3', 'Holding every MsgApp on n1 → n2, n3', ' n1 发往 n2、n3 的'],
   ['hold MsgApp all; release all', 'Stopped holding MsgApp on all links', '所有链路上'],
   ['stop 2,3', 'Crash n2, n3', 'n2、n3 宕机'],
-  ['stop 3', 'Crash n3 (the leader)', 'Leader n3 宕机'],
+  ['stop 1', 'Crash n1 (the leader)', 'Leader n1 宕机'],
 ])('the row of `fault %s` names its members, direction and time', async (lines, english, chinese) => {
   const app = await openCluster(5);
   for (const line of lines.split('; ')) await enter(app, `fault ${line}`, 0.1);
