@@ -1,11 +1,18 @@
 /** The sentences and table cells of an answer's summary and evidence. */
 import type { ReasonOf, SummaryReason } from '../../view/index.ts';
+import { setback } from './whySetback.ts';
 import { duration, names, quorum, type Sentences, type SentenceTable } from './whyWording.ts';
 
 const FAILURES = {
   logBehind: (voters: string) => `${voters} found its log too old`,
   leaderAlive: (voters: string) => `${voters} had not yet given up on the old leader`,
   tooFewVotes: () => 'got no majority',
+};
+
+const LOSSES = {
+  restore: 'the cluster was then restored from a snapshot that lacks it',
+  forceNewCluster: '--force-new-cluster then started a new cluster without it',
+  wipe: 'it was lost when data directories were wiped',
 };
 
 const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
@@ -31,6 +38,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
   readsAfterConfirmation: [
     'A majority first confirmed that the leader still led, so its commit index covered every finished write.',
     'The member got that index as its read index, and read its own store once it had applied it.',
+  ],
+  readsOwnLog: [
+    'A majority first confirmed that the leader still led.',
+    'The member got the leader’s commit index as its read index, and read its own store once it had applied it.',
   ],
   retriesEndpoints: [
     'A client connects only to the endpoints that it was given, whatever other members are running.',
@@ -96,6 +107,11 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     `${name(member)} read its own store without asking any other member.`,
     `It had applied the log up to entry ${applied}, so the result reflects no later write.`,
   ],
+  missingWrite: ({ key, how }) => [
+    `A write to ${key} had succeeded, but ${LOSSES[how]}.`,
+    'Raft keeps a committed write only as long as the members keep their data.',
+  ],
+  setback,
   wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);

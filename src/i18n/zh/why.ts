@@ -22,7 +22,7 @@ export const why: typeof english = {
     unlikePaper: '与论文的不同',
     compare: '关闭 PreVote 和 CheckQuorum 作对比',
   },
-  option: (name, rule) => `${name} 已开启：${rule}`,
+  option: (name, rule) => `当前开启了 ${name}。${rule}`,
   inFigure2: {
     stepsDown: (members) => `按论文图 2，${members} 会一直担任 Leader，直到发现更高的任期。`,
     requestIgnored: (members) => `按论文图 2，${members} 的投票请求会让接收方进入更高的任期。`,
@@ -56,7 +56,7 @@ const CALL_QUESTIONS = {
   canceled: '为什么结束？',
 };
 
-const QUORUM_QUESTIONS = { reached: '能连通哪些投票节点', missing: '为什么无法提交', outdated: '为什么无法在本任期提交' };
+const QUORUM_QUESTIONS = { reached: '能与哪些投票节点通信', missing: '为什么无法提交', outdated: '为什么无法在本任期提交' };
 
 const VOTE_OUTCOMES = { granted: '得到同意', rejected: '被拒绝', ignored: '被忽略' };
 
@@ -68,7 +68,7 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `${name(member)} 为什么是 ${role === 'learner' ? 'Learner' : ROLE_NAMES[role]}？`;
     }
     case 'roleChange':
-      if (asked.change === 'follows') return `${name(asked.member)} 为什么跟随 ${name(asked.leader)}？`;
+      if (asked.change === 'follows') return `${name(asked.member)} 为什么承认 ${name(asked.leader)} 是 Leader？`;
       return `${name(asked.member)} 为什么${asked.change === 'steppedDown' ? '退位' : '发起选举'}？`;
     case 'campaign':
       if (asked.outcome === 'split') return `任期 ${asked.term} 的选票为什么被瓜分？`;
@@ -101,19 +101,19 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'call':
       return (asked.command ? `“${asked.command}”` : '这个请求') + CALL_QUESTIONS[asked.state];
     case 'vote':
-      return `这个${asked.isPreVote ? '预' : ''}投票请求为什么${VOTE_OUTCOMES[asked.outcome]}？`;
+      return `这个${asked.isPreVote ? ' PreVote ' : '投票'}请求为什么${VOTE_OUTCOMES[asked.outcome]}？`;
     case 'sent':
       return '为什么发送这条消息？';
     case 'messageFault':
-      return '这条消息遇到了什么？';
+      return '这条消息怎么了？';
     case 'lost':
       return '这条消息为什么丢失？';
     case 'watchEvent':
-      return '为什么有这个 watch 事件？';
+      return '为什么会推送这个 watch 事件？';
     case 'lease':
       return '这个租约为什么过期？';
     case 'event':
-      return '为什么会发生？';
+      return '为什么会发生这件事？';
     default:
       return unreachable(asked);
   }

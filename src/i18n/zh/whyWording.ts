@@ -7,8 +7,8 @@ export function names(members: readonly number[], { name }: Wording): string {
 }
 
 export function quorum({ counts }: QuorumTally): string {
-  const [first, second] = counts.map(({ needed, voters }) => `${voters} 个中的 ${needed} 个`);
-  return second === undefined ? `多数派需要 ${first}` : `联合共识需要旧配置 ${first}、新配置 ${second}`;
+  const [first, second] = counts.map(({ needed, voters }) => `${voters} 个节点中的 ${needed} 个`);
+  return second === undefined ? `多数派需要 ${first}` : `联合共识同时需要旧配置 ${first}和新配置 ${second}`;
 }
 
 /** @param noun includes its measure word */
@@ -22,6 +22,11 @@ export function entries(first: number, last: number): string {
 
 export function position({ term, index }: { readonly term: number; readonly index: number }): string {
   return `索引 ${index}（任期 ${term}）`;
+}
+
+/** Names an entry as a noun, where `position` names its place. */
+export function entryAt({ term, index }: { readonly term: number; readonly index: number }): string {
+  return `条目 ${index}（任期 ${term}）`;
 }
 
 export function voteNoun(isPreVote: boolean): string {

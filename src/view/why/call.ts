@@ -7,11 +7,13 @@ import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
 import { type ClusterState, clusterStateAt, followsRaft, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded } from './entry.ts';
-import { summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
+import { keepsDisks, summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
 import { type DatedReason, defaultSummary, eventEvidence, rowOf, type ShortAnswer } from './evidence.ts';
+import { summarizeMissingWrite } from './missingWrite.ts';
 import { requestFaults } from './obstacles.ts';
 import type { Principle, Reason } from './reasons.ts';
+import { setbackOf } from './setback.ts';
 import type { PartialAnswer, WhyQuestion } from './subject.ts';
 import { entryOf, lostWrite, waitingStatus } from './waitingCall.ts';
 
@@ -109,12 +111,15 @@ function summarizeSuccess(context: WhyContext, events: readonly CausalEvent[], r
   const entry = entryOf(events);
   if (entry !== undefined)
     return summarizeCommit(context, entry, log.eventsOfEntry(entry.term, entry.index, time, entry), response);
+  const request = events.findLast((event) => event.kind === 'request');
+  const missingWrite = request && summarizeMissingWrite(context, request, response);
+  if (missingWrite !== undefined) return missingWrite;
   const steps = events.filter(({ kind }) => ['arrival', 'readIndex', 'readConfirmed'].includes(kind));
   const rows = steps.slice(-3).map((event) => rowOf(log, event));
   const trigger = causeOf(log, response);
   if (followsRaft(context) && steps.some(({ kind }) => kind === 'readConfirmed'))
     return {
-      summary: [{ type: 'principle', name: 'readsAfterConfirmation' }],
+      summary: [{ type: 'principle', name: keepsDisks(context) ? 'readsAfterConfirmation' : 'readsOwnLog' }],
       evidence: eventEvidence([...rows, rowOf(log, response)]),
     };
   if (trigger?.kind !== 'arrival' || response.response?.type !== 'range') return { evidence: eventEvidence(rows) };
@@ -126,11 +131,19 @@ function summarizeSuccess(context: WhyContext, events: readonly CausalEvent[], r
   };
 }
 
-/** A txn with compares is explained by them. Undefined unless the call's events include a response. */
+/** Undefined unless the call's events include a response. A fault that it got past takes the summary's second sentence. */
 export function explainResponse(context: WhyContext, events: readonly CausalEvent[]): PartialAnswer | undefined {
-  const { log } = context;
   const event = events.findLast((each) => each.kind === 'response');
   if (event === undefined) return undefined;
+  const answer = explainOutcome(context, events, event);
+  const [first] = answer.summary ?? answer.reasons;
+  const setback = event.error === undefined ? setbackOf(context, events, event) : undefined;
+  return first && setback && first.type !== 'missingWrite' ? { ...answer, summary: [first, setback] } : answer;
+}
+
+/** A txn with compares is explained by them. */
+function explainOutcome(context: WhyContext, events: readonly CausalEvent[], event: EventOf<'response'>): PartialAnswer {
+  const { log } = context;
   const { cause, error } = event;
   const trigger = causeOf(log, event);
   const txn = trigger?.kind === 'apply' && event.response?.type === 'txn' ? trigger.txn : event.txn;

@@ -91,7 +91,8 @@ export function summarizeLoss(
   const laterCommit = firstCommitAfter(cluster, entry.term);
   const overwriter = truncation && context.log.stateAt(truncation.member, truncation.at + 1);
   const lastWin = overwriter && winOf(context, overwriter.term);
-  const win = (laterCommit && winOf(context, laterCommit.term)) ?? lastWin;
+  const committerWin = laterCommit && winOf(context, laterCommit.term);
+  const win = committerWin && committerWin.at <= (lastWin?.at ?? committerWin.at) ? committerWin : lastWin;
   if (win === undefined || !followsRaft(context) || !keepsDisks(context)) return {};
 
   const { holders, majority } = replicationOf(events, win.config);
@@ -103,8 +104,8 @@ export function summarizeLoss(
   const evidence = eventEvidence([
     appendRow(events, entry, majority ? undefined : holders),
     majority && { at: majority.at, reason: { type: 'onDisks', stored: majority.stored } },
-    winRow(context, win, laterCommit),
-    lastWin && lastWin.at > win.at ? winRow(context, lastWin, undefined) : undefined,
+    winRow(context, win, laterCommit, truncations[0]?.at),
+    lastWin && lastWin.at > win.at ? winRow(context, lastWin) : undefined,
     overwrite,
     faultBehind(context, win),
     truncation && repairOf(context, members, win.at, truncation.at),
@@ -117,7 +118,7 @@ export function summarizeLoss(
   return { summary: [summary], evidence };
 }
 
-function keepsDisks({ source, time }: WhyContext): boolean {
+export function keepsDisks({ source, time }: WhyContext): boolean {
   return !source.history.run.kernel.journal.some(
     ({ at, action }) => at < time && ['wipe', 'forceNewCluster'].includes(action.type),
   );
@@ -142,12 +143,12 @@ function firstCommitAfter({ model: { frame } }: ClusterState, term: number): Log
   return { term: logTerm(frame.committed, index), index };
 }
 
-/** The row stands at the commit if the winner made it in the same term. */
-function winRow({ log, time }: WhyContext, win: EventOf<'role'>, entry: LogPosition | undefined): EventRow {
+/** The row stands at the commit if the winner made it in the same term, and before the first deletion that its win led to. */
+function winRow({ log, time }: WhyContext, win: EventOf<'role'>, entry?: LogPosition, deletedAt = time): EventRow {
   const { term } = win.after;
   const commit = entry && log.eventsOfEntry(entry.term, entry.index, time).find((event) => event.kind === 'commit');
   const reason = { type: 'wonWithout', leader: win.member, term, committed: undefined } as const;
-  if (entry?.term !== term || commit?.term !== term) return { at: win.at, reason };
+  if (entry?.term !== term || commit?.term !== term || commit.at >= deletedAt) return { at: win.at, reason };
   return { at: commit.at, reason: { ...reason, committed: entry.index }, entry: { ...entry, isCommitted: true } };
 }
 

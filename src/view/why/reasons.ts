@@ -173,6 +173,17 @@ interface SummaryFacts {
   wonWithout: { leader: number; term: number; committed: number | undefined };
   overwritten: { members: readonly number[]; index: number; leader: number };
   localRead: { member: number; applied: number };
+  /** The store lacks a finished write to `key`, which this action has lost. */
+  missingWrite: { key: string; how: 'restore' | 'forceNewCluster' | 'wipe' };
+  /** A fault that a request got past. It struck `members`, or a `message` between each of them and the leader. */
+  setback: {
+    fault: 'lost' | 'held' | 'delayed' | 'slowLink' | 'duplicated' | 'slowDisk' | 'stalledDisk' | 'down' | 'paused' | 'cutOff';
+    members: readonly number[];
+    message?: { readonly type: MessageType; readonly isFromLeader: boolean };
+    recovery: SetbackRecovery;
+    leader: number;
+    isRead: boolean;
+  };
   wonCampaign: {
     winner: number;
     start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | FailedRival;
@@ -188,6 +199,17 @@ interface SummaryFacts {
   principle: { name: Principle };
 }
 
+/** How a request got past a fault. `caughtUp`: the member that was asked learned of a commit from a later message. */
+export type SetbackRecovery =
+  | 'resentAfterHeartbeat'
+  | 'resent'
+  | 'confirmedLater'
+  | 'askedAgain'
+  | 'waited'
+  | 'caughtUp'
+  | 'didWithout'
+  | 'countedOnce';
+
 /** The general rules that answer a question together with its evidence. */
 export type Principle =
   | 'neverAnswered'
@@ -196,6 +218,7 @@ export type Principle =
   | 'needsOwnLeader'
   | 'readNeedsMajority'
   | 'readsAfterConfirmation'
+  | 'readsOwnLog'
   | 'retriesEndpoints'
   | 'pauseLooksSlow'
   | 'countsAllVoters'

@@ -36,7 +36,7 @@ it('names the majority that stored a write, which excludes a member that is down
   pass(cluster, SECOND);
   expect(screen(cluster)).toMatchInlineSnapshot(`
     "Why did “put a 1” succeed?
-    A majority had stored it on disk: n1, n3 and n5. Any two majorities share a member, so no one without this entry can be elected.
+    A majority had stored it on disk: n1, n3 and n5. n2 was down, but the others were enough to commit the entry.
     n1 appended it at index 2.
     n1, n3 and n5 had it on disk; a quorum is 3 of 5.
     n1 had enough acks, and committed entry 2.
@@ -94,12 +94,12 @@ it('follows two writes in a minority until they are discarded', () => {
   `);
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
     "x = 2 为什么被丢弃？
-    它从未复制到多数派，所以没有它的节点也能当选。Follower 会删除与 Leader 冲突的日志。
+    这个条目从未复制到多数派，所以缺少该条目的节点也能当选。Follower 会删除与 Leader 冲突的条目。
     网络分区把 n1、n2 与其他节点隔开
-    n1 将它追加到索引 2，只有 n1、n2 落盘。
-    没有它的 n3 在任期 2 当选，并提交了自己的条目 2。
+    n1 把这个条目追加到索引 2，但只在 n1、n2 上落盘。
+    n3 没有这个条目，却在任期 2 当选，并提交了自己的条目 2。
     已修复 n1、n2 与 n3、n4、n5 之间的链路
-    n1、n2 删除条目 2，与 n3 的日志保持一致。"
+    为了与 n3 的日志保持一致，n1、n2 删除了条目 2。"
   `);
 });
 
@@ -259,7 +259,7 @@ it('names the shutdown behind a handover', () => {
   act(cluster, { type: 'shutdown', member: 1 });
   pass(cluster, SECOND);
   expect(screen(cluster)).toContain('\nLeader n1 was shutting down. It made sure that');
-  expect(screen(cluster, undefined, 'zh')).toContain('原 Leader n1 正在关闭，它确认');
+  expect(screen(cluster, undefined, 'zh')).toContain('正在关闭的原 Leader n1 确认');
 });
 
 it('follows a lease to its expiry, without a row on applying', () => {

@@ -137,7 +137,7 @@ it('lists a member that has panicked among the faults', () => {
   act(cluster, { type: 'startExisting', member: 2 });
   pass(cluster, SECOND);
   expect(why(cluster, { type: 'faults' })).toContain('n2 is not running.');
-  expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 没在运行。');
+  expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 的进程没有运行。');
   const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, { type: 'faults' }, true);
   expect(answer?.chain[0]?.reason).toMatchObject({ type: 'stop', member: 2, how: 'panic' });
 });
@@ -183,7 +183,7 @@ it.each([
   expectAnswer(cluster, { type: 'splitVote' }, /^Why are the votes of term \d split/, /选票为什么被瓜分/);
   const role = { type: 'role', member: 1 } as const;
   expect(why(cluster, role).join()).toMatch(/n1 has received 1 vote \(n1\).*Voters have cast 2 votes \(n1 and n\d\) for it/);
-  expect(why(cluster, role, 'zh').join()).toMatch(/n1 已收到 1 张选票（n1）.*已投给它的有 2 票/);
+  expect(why(cluster, role, 'zh').join()).toMatch(/n1 已收到 1 张选票（n1）.*实际已有 2 票/);
 });
 
 const valueIs = (key: string, value: string): Compare => ({ key, rangeEnd: '', result: 'equal', target: 'value', value });

@@ -77,7 +77,7 @@ it('names only the option that is on', () => {
   const textsOf = (scenario: Partial<Scenario>, language: keyof typeof TEXTS) =>
     TEXTS[language].optionEffects(effectsOf(play(scenario, [partition(1), partition(5), 2.2])));
   expect(textsOf({ preVote: false }, 'en')).toEqual([expect.stringMatching(/^CheckQuorum is on\. .* n1 would keep leading/)]);
-  expect(textsOf({ checkQuorum: false }, 'zh')).toEqual([expect.stringMatching(/^PreVote 已开启.*n5 选举超时/)]);
+  expect(textsOf({ checkQuorum: false }, 'zh')).toEqual([expect.stringMatching(/^当前开启了 PreVote.*n5 选举超时/)]);
 });
 
 /** A member that was down may need two timeouts to pass the others' term. */

@@ -89,16 +89,16 @@ describe('the steps of', () => {
       [
         "客户端执行“put color blue”。",
         "n2 不是 Leader，所以把请求转发给 n1。",
-        "收到 n2 的转发提案后，任期 1 的 Leader n1 把提案追加为条目 2。",
-        "n1 完成 fsync，已落盘：条目 2。",
-        "收到 n1 的 AppendEntries 请求后，n2、n3、n4、n5 追加了 Leader 的条目 2，最后索引为 2。",
-        "n2、n3、n4、n5 完成 fsync，已落盘：条目 2。",
+        "收到 n2 的提案后，任期 1 的 Leader n1 把提案追加为条目 2。",
+        "n1 完成 fsync，保存了条目 2。",
+        "收到 n1 的 AppendEntries 请求后，n2、n3、n4、n5 追加了 Leader 的条目 2，日志现在到索引 2 为止。",
+        "n2、n3、n4、n5 完成 fsync，保存了条目 2。",
         "n1 把 n3 的 matchIndex 从 1 推进到 2，nextIndex 为 3。",
-        "n1 提交到条目 2：条目 2 已复制到多数派（matchIndex n1:2 n2:1 n3:2 n4:2 n5:1；多数派需要 5 个中的 3 个），且属于 currentTerm 1。",
-        "收到 n1 的 AppendEntries 请求后，n2、n3、n4、n5 把 commitIndex 从 1 推进到 2：leaderCommit 为 2，最后一个新条目的索引为 2。",
+        "条目 2 已复制到多数派（matchIndex n1:2 n2:1 n3:2 n4:2 n5:1；多数派需要 5 个节点中的 3 个），且属于 currentTerm 1，所以 n1 提交到了条目 2。",
+        "收到 n1 的 AppendEntries 请求后，n2、n3、n4、n5 把 commitIndex 从 1 推进到 2，因为 leaderCommit 是 2，最后一个新条目的索引是 2。",
         "请求成功。",
         "n1 向 n2、n3、n4、n5 发送任期 1 的心跳，以重置对方的选举计时器。",
-        "n2、n3、n4、n5 收到 Leader n1 的心跳，重置了选举计时器；心跳的 commit index 为 2，不比较日志。",
+        "n2、n3、n4、n5 收到 Leader n1 的心跳，重置了选举计时器；心跳携带的 commit index 为 2，不做日志一致性检查。",
         "n1 向 n2、n3、n4、n5 发送任期 1 的心跳，以重置对方的选举计时器。",
       ]
     `);
@@ -150,13 +150,13 @@ describe('the steps of', () => {
     expect(captionsOf(steps, CHINESE)).toMatchInlineSnapshot(`
       [
         "n1 宕机。",
-        "n4 的选举计时器（1.2 s）在任期 1 超时：它已有 1.19 s 没收到 Leader n1 的消息。",
-        "n2、n3、n5 把 PreVote 票投给了 n4：这些节点的最后一个条目都是索引 1（任期 1）。",
+        "n4 已有 1.19 s 没收到 Leader n1 的消息，选举计时器（1.2 s）到期，当时任期为 1。",
+        "n2、n3、n5 把 PreVote 票投给了 n4，因为各方的日志都止于条目 1（任期 1）。",
         "收到 n3 的 PreVote 响应后，n4 成为任期 2 的 Candidate 并投票给自己，lastLogIndex 为 1，lastLogTerm 为 1。",
-        "n4 完成 fsync，已落盘：currentTerm 2、votedFor n4。",
-        "n2、n3、n5 把选票投给了 n4：这些节点的最后一个条目都是索引 1（任期 1）。",
-        "n2、n3、n5 完成 fsync，已落盘：currentTerm 2、votedFor n4。",
-        "n4 赢得任期 2 的选举：它已收到 3 张选票（n2、n4、n5），多数派需要 5 个中的 3 个。",
+        "n4 完成 fsync，保存了 currentTerm 2、votedFor（n4）。",
+        "n2、n3、n5 把选票投给了 n4，因为各方的日志都止于条目 1（任期 1）。",
+        "n2、n3、n5 完成 fsync，保存了 currentTerm 2、votedFor（n4）。",
+        "n4 赢得了任期 2 的选举，共得到 3 张选票（n2、n4、n5），多数派需要 5 个节点中的 3 个。",
       ]
     `);
     await expectSameStepsInThePast(run, steps);

@@ -72,7 +72,7 @@ describe('a sentence', () => {
     } as const;
     expect(sentences({ ...vote, isGranted: false })).toEqual([
       'n1 rejected n2’s request: n2’s log ends at index 9 (term 2) and its own at index 5 (term 3); the later last term wins.',
-      'n1 拒绝了 n2 的请求：n2 的最后一个条目是索引 9（任期 2），自己的是索引 5（任期 3）；最后任期大的算新。',
+      'n1 拒绝了 n2 的请求，因为对方的日志止于条目 9（任期 2），自己的止于条目 5（任期 3）；末尾条目的任期越高，日志越新。',
     ]);
     expect(sentences({ ...vote, isGranted: true })).toEqual([expect.stringContaining('anyway'), expect.stringContaining('仍然')]);
     expect(sentences({ ...vote, candidateLast: { term: 3, index: 5 }, isGranted: true })[0]).toBe(
