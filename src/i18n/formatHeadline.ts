@@ -92,6 +92,7 @@ export function formatNow(messages: Messages, now: Now, isSimple = false): reado
     status.type === 'leads' ? texts.leads(status.leader, status.term, now.stillLeads) : sentence,
     now.clients.length === 0 && now.network && networkClause(messages, now.network),
     now.isRemoved && texts.removed,
+    now.unplaced.voters + now.unplaced.learners > 0 && messages.unplacedMembers.count(now.unplaced),
     alarm && texts.alarm(alarm.toUpperCase()),
     ...now.clients.map(({ activity, owner }) => formatActivity(messages, activity, { owner, isSimple, place: 'within' })),
     // A client's condition takes the place of what is only reassuring, so that Now leaves the list its rows.

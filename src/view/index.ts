@@ -134,6 +134,7 @@ export { stopLabelOf } from './frame/stopLabel.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
 export { lateAfter } from './frame/timing.ts';
+export { type UnplacedMembers, unplacedMembersOf } from './frame/unplacedMembers.ts';
 export { hasBusyClients, meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';

@@ -13,6 +13,7 @@ import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
 import { stopLabelOf } from './frame/stopLabel.ts';
 import { textsOn } from './frame/tablesAt.ts';
+import { countUnplacedVoters } from './frame/unplacedMembers.ts';
 import { catchUp } from './selectors/catchUp.ts';
 import { isResponseObsolete } from './selectors/election.ts';
 import { leaderMarkOf } from './selectors/logGrid.ts';
@@ -100,16 +101,17 @@ function refusalLabel(frame: Frame, member: MemberFrame): RoleLabel | undefined 
 export type VoteMark = 'granted' | 'refused' | 'waiting' | 'unreachable';
 
 /**
- * One mark per voter in order of ordinals, including both halves of a joint configuration. Empty unless the member is a
- * (pre-)candidate.
+ * One mark per voter in order of ordinals, including both halves of a joint configuration. Those without a machine come
+ * last. Empty unless the member is a (pre-)candidate.
  */
 export function voteMarks(frame: Frame, member: MemberFrame): readonly VoteMark[] {
   if (member.role !== 'candidate' && member.role !== 'preCandidate') return [];
-  return votersOf(frame).map((voter) => {
+  const marks = votersOf(frame).map((voter): VoteMark => {
     const vote = member.votes[voter.ordinal - 1] ?? 'waiting';
     if (vote !== 'waiting' || voter.ordinal === member.ordinal) return vote;
     return reaches(frame, member, voter) ? 'waiting' : 'unreachable';
   });
+  return [...marks, ...new Array<VoteMark>(countUnplacedVoters(frame.config)).fill('unreachable')];
 }
 
 /** Number of entries searched for the latest put. */
@@ -238,8 +240,8 @@ export function membershipOptions(frame: Frame, member: MemberFrame): readonly M
   // Compare ordinals, because `member` may come from an earlier frame.
   else if (member.ordinal !== leader?.ordinal)
     actions.push({ id: 'transferLeadership', disabledReason: whyNotTransferable(frame, member, leader) });
-  const voters = votersOf(frame);
-  if (member.isVoter && voters.length > 1) {
+  const voters = votersOf(frame).length + countUnplacedVoters(frame.config);
+  if (member.isVoter && voters > 1) {
     const full = freeSlot(frame) === undefined;
     actions.push({
       id: 'replace',
@@ -247,7 +249,7 @@ export function membershipOptions(frame: Frame, member: MemberFrame): readonly M
     });
   }
   const disabledReason: UnavailableReason | undefined =
-    leader === undefined ? { type: 'noLeader' } : member.isVoter && voters.length === 1 ? { type: 'lastVoter' } : undefined;
+    leader === undefined ? { type: 'noLeader' } : member.isVoter && voters === 1 ? { type: 'lastVoter' } : undefined;
   actions.push({ id: 'remove', disabledReason });
   return actions;
 }

@@ -109,6 +109,12 @@ function describeMembers(result: ResultOfType<'members'>, member: string): Resul
     const legend = learners > 0 ? 'false means “not a learner”, and a learner has no vote.' : 'false means “not a learner”.';
     return [members, `${member} listed ${members}, running or not.`, `${rule}. In the list, ${legend}`];
   }
+  if (result.isUnplaced) {
+    const added = isLearner
+      ? 'A learner was added, which has no vote.'
+      : `A member was added, which made the majority ${majority}.`;
+    return ['added', added, 'Its peer URL names no machine, so it can never start.'];
+  }
   if (isLearner) return ['added', `${name} was added as a learner, which has no vote.`, `A majority is still ${majority}. ${note}`];
   const verb = request === 'memberAdd' ? 'added' : request === 'memberRemove' ? 'removed' : 'promoted';
   if (verb === 'promoted' && changed === undefined) return [verb, 'A learner was promoted.'];

@@ -72,6 +72,7 @@ export { timeline } from './timeline.ts';
 export { topbar } from './topbar.ts';
 export { tutorial } from './tutorial.ts';
 export { txnForm } from './txnForm.ts';
+export { unplacedMembers } from './unplacedMembers.ts';
 export { violations } from './violations.ts';
 export { why } from './why.ts';
 export { workbench } from './workbench.ts';

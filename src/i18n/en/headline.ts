@@ -8,7 +8,7 @@ import type { ClusterActivity, LeaderStatus, NamedWrites } from '../../view/expl
 import type { ClientName } from './clientName.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
-import { list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
+import { capitalized, list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
 import { namedWrites } from './namedWrites.ts';
 import { FAILED_STARTS } from './recovery.ts';
 import { describeChanges } from './results.ts';
@@ -158,12 +158,15 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
       if (news.only) return `${tense(listWithVerb(news.only, 'reaches', 'reach'), `${list(news.only)} reached`)} a majority again.`;
       return tense('There is a majority again.', 'The majority came back.');
     case 'membership': {
+      const { unplaced = 0 } = news;
+      const nameless = Math.abs(unplaced) === 1 ? 'a member without a machine' : `${Math.abs(unplaced)} members without a machine`;
       const parts = [
         news.added.length > 0 && listWithVerb(news.added, 'became a voting member', 'became voting members'),
         news.learners.length > 0 && listWithVerb(news.learners, 'became a learner', 'became learners'),
         news.removed.length > 0 && listWithVerb(news.removed, 'was removed', 'were removed'),
+        unplaced !== 0 && `${nameless} ${Math.abs(unplaced) === 1 ? 'was' : 'were'} ${unplaced > 0 ? 'added' : 'removed'}`,
       ];
-      return `${parts.filter(Boolean).join(', and ')}, which made the majority ${news.needed} of ${news.voters}.`;
+      return `${capitalized(parts.filter(Boolean).join(', and '))}, which made the majority ${news.needed} of ${news.voters}.`;
     }
     case 'follows': {
       if (news.arrival === 'otherLeader') return `${list(members)} began to follow ${news.leader}.`;
@@ -180,7 +183,7 @@ function activity(news: HeadlineActivity, client: ClientName, style: ActivitySty
         `${list(members)} started.`,
       );
     case 'storedOn':
-      return `${whose} ${nameWrite(news.write)} was stored on ${news.count} of ${news.count + members.length}, without ${list(members)}.`;
+      return `${whose} ${nameWrite(news.write)} was stored on ${news.count} of ${news.count + members.length + (news.unplaced ?? 0)}, without ${list(members)}.`;
     case 'writeLost':
       if (news.later)
         return severalWrites(news, news.isHeld ? 'writes can never be committed' : 'uncommitted writes were lost', isPast);

@@ -39,6 +39,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         : `${reason.member}’s election ${term('timeout', 'timer')} is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Clocks cannot make Raft unsafe.`;
     case 'wallClock':
       return 'Timers and leases use the unaffected monotonic clock. Log timestamps are wrong.';
+    case 'unplacedVoter':
+      return 'An added member can never start, because its peer URL names no machine.';
     case 'singleMember':
       return 'Only one member votes, so an entry on its disk is committed.';
     case 'faultTolerance':

@@ -1,6 +1,8 @@
 /** Console hints about data directories, starts and restores: what happened here, and what a real cluster would do. */
+
 import type { ProcedureHintType } from '../../view/index.ts';
 import { propose, type RichText, rich } from '../richText/proposals.ts';
+import { unplacedMembers } from './unplacedMembers.ts';
 
 /** A hint's members as `n1, n2`, as `1,2` and as `n1.etcd n2.etcd`. */
 interface HintOperands {
@@ -25,6 +27,7 @@ export const procedures: Readonly<Record<ProcedureHintType, (operands: HintOpera
     `The simulation deletes ${names}’s old data and starts it. On a real cluster, you do both yourself.`,
   notStarted: ({ names }) => `This changes only the membership. It does not wipe or start ${names}.`,
   noMachine: ({ detail }) => `No machine has the peer URL ${detail}, so this member cannot start. They look like http://n1:2380.`,
+  removeUnplaced: () => unplacedMembers.remedy,
   otherName: ({ names, detail }) => `The name ${detail} is not used: here the member at that peer URL is always called ${names}.`,
   running: ({ names, numbers }) =>
     rich`Nothing was changed: etcd is running on ${names}, and a real one would lose its data and fail later. ${MOVE_WIPES} If you need its data, run snapshot save now. Then stop it: ${propose(`fault stop ${numbers}`)}`,

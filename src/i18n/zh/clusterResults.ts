@@ -88,6 +88,10 @@ function describeMembers(result: ResultOfType<'members'>, member: string, who: s
       `${rule}。列表中的 false 表示“不是 Learner”。${note}`,
     ];
   }
+  if (result.isUnplaced) {
+    const added = isLearner ? '已添加一个没有投票权的 Learner。' : `已添加一个节点，多数派变为 ${majority}。`;
+    return ['已添加', spaced`${who}${added}`, '该节点永远无法启动，因为 peer URL 不属于任何机器。'];
+  }
   if (isLearner) return ['已添加', spaced`${who}已把${name}添加为没有投票权的 Learner。`, `多数派仍是 ${majority}。${note}`];
   const changedMajority = `，多数派变为 ${majority}`;
   if (request === 'memberAdd') return ['已添加', spaced`${who}已把${name}加入集群${changedMajority}。`, note];

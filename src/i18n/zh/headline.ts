@@ -10,6 +10,7 @@ import { noMajority } from './diagnoses.ts';
 import { describeBreach, list, refused, seconds, why } from './headlineReasons.ts';
 import { describeLoss, FAILED_STARTS } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
+import { describeUnplacedChange } from './unplacedMembers.ts';
 
 export const headline: typeof english = {
   leaderStatus,
@@ -113,6 +114,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'majorityBack':
       return news.only ? `${list(news.only)} 重新连上了多数派。` : '集群重新凑齐了多数派。';
     case 'membership': {
+      if (news.unplaced) return describeUnplacedChange(news);
       const parts = [
         news.added.length > 0 && `${list(news.added)} 成为投票节点`,
         news.learners.length > 0 && `${list(news.learners)} 成为 Learner`,

@@ -36,6 +36,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         : `${reason.member} 的${term('选举超时', '倒计时')}变为 ${durationText(reason.electionTimeout)} 到 ${durationText(2 * reason.electionTimeout)}。Raft 的安全性不依赖时钟。`;
     case 'wallClock':
       return '计时器和租约用的是单调时钟，不受影响，只有服务日志的时间戳会不准。';
+    case 'unplacedVoter':
+      return '新增节点的 peer URL 不属于任何机器，该节点永远无法启动。';
     case 'singleMember':
       return '只有一个投票节点，条目在本机落盘就算提交。';
     case 'faultTolerance':

@@ -1,6 +1,8 @@
 /** Chinese console hints about data directories, starts and restores. */
+
 import type { procedures as english } from '../en/procedures.ts';
 import { propose, rich } from '../richText/proposals.ts';
+import { unplacedMembers } from './unplacedMembers.ts';
 
 const MOVE_WIPES = '在这里，移走数据目录会永久清空该节点。';
 
@@ -9,6 +11,7 @@ export const procedures: typeof english = {
   wipedAndStarted: ({ names }) => `模拟器会删除 ${names} 的旧数据再启动；在真实集群中，这两步都要自己做。`,
   notStarted: ({ names }) => `这条命令只做成员变更，不会清空或启动 ${names}。`,
   noMachine: ({ detail }) => `没有机器使用 peer URL ${detail}，该节点无法启动。peer URL 的格式是 http://n1:2380。`,
+  removeUnplaced: () => unplacedMembers.remedy,
   otherName: ({ names, detail }) => `名称 ${detail} 不会生效，这里使用该 peer URL 的节点始终叫 ${names}。`,
   running: ({ names, numbers }) =>
     rich`${names} 还在运行，所以未做任何更改。真实的 etcd 会因此丢失数据，随后出错。${MOVE_WIPES}如果还需要这些数据，请先执行 snapshot save，再停止节点：${propose(`fault stop ${numbers}`)}`,

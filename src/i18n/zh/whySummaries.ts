@@ -61,7 +61,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     return [`条目已在多数派（${holders}）上落盘。`, isLasting ? '任意两个多数派必有交集，所以没有这个条目的节点无法当选。' : ''];
   },
   lacksMajority: ({ stored }) => [
-    `条目要在多数派上落盘后才能提交，${stored.outgoing ? `而${quorum(stored)}` : `也就是 ${stored.voters} 个节点中至少 ${stored.needed} 个`}。`,
+    `条目要在多数派上落盘后才能提交，${stored.limiting.side ? `而${quorum(stored)}` : `也就是 ${stored.limiting.voters} 个节点中至少 ${stored.limiting.needed} 个`}。`,
     '在此之前，没有这个条目的节点仍可能当选，并把它覆盖掉。',
   ],
   neverCommitted({ wasOnMajority, isOverwritten }) {
@@ -78,7 +78,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     return [`${appended}，但${holders.length === 0 ? '没有任何节点完成' : `只在 ${names(holders, w)} 上`}落盘。`];
   },
   onDisks: ({ stored }, w) => [
-    `条目已在 ${names(stored.members, w)} 上落盘，${stored.outgoing ? '新旧配置都达到了多数派' : `达到了多数派所需的 ${stored.needed} 个节点`}。`,
+    `条目已在 ${names(stored.members, w)} 上落盘，${stored.limiting.side ? '新旧配置都达到了多数派' : `达到了多数派所需的 ${stored.limiting.needed} 个节点`}。`,
   ],
   leaderCommitted: ({ leader, index }, { name }) => [`${name(leader)} 收到足够的确认，提交了条目 ${index}。`],
   wonWithout: ({ leader, term, committed }, { name }) => [

@@ -57,7 +57,7 @@ export function compareCluster(
     shortage,
     cut: frame.cut.slice(),
     hasHadLeader: before.hasHadLeader || frame.lastLedTerm > 0,
-    ...(!isJoint && { voters: config.voters, learners: config.learners }),
+    ...(!isJoint && { voters: config.voters, learners: config.learners, unplacedVoters: config.unplacedVoters }),
     isJoint,
     generation: newCluster?.generation ?? 0,
     loss: frame.losses?.at(-1),
@@ -272,9 +272,9 @@ function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, c
   const learners = namesIn(after.learners, before.learners);
   const removed = namesIn([...before.voters, ...before.learners], after.voters, after.learners);
   const voters = config.voters.length + config.unplacedVoters;
-  return (
-    added.length + learners.length + removed.length > 0 && { type: 'membership', added, learners, removed, needed: quorum, voters }
-  );
+  const unplaced = after.unplacedVoters - before.unplacedVoters;
+  const change = { type: 'membership', added, learners, removed, needed: quorum, voters } as const;
+  return unplaced === 0 ? added.length + learners.length + removed.length > 0 && change : { ...change, unplaced };
 }
 
 /** Adds what only the frame knows of a fault: whether it lasts, and which of its links exist. */

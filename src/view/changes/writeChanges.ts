@@ -132,6 +132,7 @@ function replicasOf(
     call,
     write,
     count: members.length - lacking.length,
+    ...(fold.config.unplacedVoters > 0 && { unplaced: fold.config.unplacedVoters }),
     members: lacking.map(memberName),
   };
 }

@@ -44,8 +44,9 @@ export function otherCondition(situation: Situation, stated: ClusterActivity | u
   return condition && { type: 'condition', condition };
 }
 
-export function explainShortage({ clusterFacts: { shortage } }: Frame): Finding | undefined {
-  return shortage && { activity: { type: 'majorityLost', ...shortage } };
+export function explainShortage({ clusterFacts: { shortage }, config, quorum }: Frame): Finding | undefined {
+  const lacksMachines = config.unplacedVoters > 0 && config.voters.length < quorum;
+  return shortage && { activity: { type: 'majorityLost', ...shortage }, ...(lacksMachines && { why: { type: 'unplacedVoter' } }) };
 }
 
 export function explainAlarm({ frame, leader }: Situation): Finding | undefined {

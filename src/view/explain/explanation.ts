@@ -90,6 +90,8 @@ export type Rationale =
   /** The fault tolerance is uncertain, although no fault is active. */
   | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
+  /** The voters that have a machine are too few for a majority. */
+  | { readonly type: 'unplacedVoter' }
   /** The leader is blocked in fsync. The election timer of `first` expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
   /** The member's disk is slow or stalled. With `isIdle`, its whole log is on disk. */

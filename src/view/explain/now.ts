@@ -8,6 +8,7 @@ import type { VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import type { NetworkShape } from '../frame/networkShape.ts';
+import { type UnplacedMembers, unplacedMembersOf } from '../frame/unplacedMembers.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
 import { complexNetworkOf } from '../selectors/statedNetwork.ts';
@@ -30,6 +31,7 @@ export interface Now {
   readonly network: NetworkShape | undefined;
   /** How many members may fail, or undefined if that is uncertain. `isMore` means that some have failed already. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
+  readonly unplaced: UnplacedMembers;
   readonly oldData: readonly string[];
   /** These are the latest request that waits, and the first watch that is behind. The stage has a card for each of the others. */
   readonly clients: readonly { readonly activity: ClusterActivity; readonly owner: number | undefined }[];
@@ -64,10 +66,11 @@ export function nowOf(frame: Frame): Now {
     tolerance: tolerance?.isServing
       ? {
           count: tolerance.tolerated,
-          isMore: tolerance.tolerated < config.voters.length - frame.quorum,
+          isMore: tolerance.tolerated < config.voters.length + config.unplacedVoters - frame.quorum,
           claims: claimTolerance(tolerance),
         }
       : undefined,
+    unplaced: unplacedMembersOf(frame),
     oldData: frame.oldData.map(memberName),
     clients: clients.flatMap((activity) => (activity ? { activity, owner: ownerOf(frame, activity) } : [])),
     writes: lostWriteOf(frame) !== undefined ? 'lost' : isInQuestion && isSafe ? 'kept' : undefined,

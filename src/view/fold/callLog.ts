@@ -33,6 +33,7 @@ export function createCallLog(): CallLog {
     memberNames: new Map(),
     terms: [],
     configs: [],
+    unplacedLearners: new Map(),
     committedAt: [],
     appliedAt: [],
   };
@@ -48,6 +49,7 @@ export function cloneCallLog(log: CallLog): CallLog {
     memberNames: new Map(log.memberNames),
     terms: terms.slice(),
     configs: configs.slice(),
+    unplacedLearners: new Map(log.unplacedLearners),
     committedAt: committedAt.map(cloneChunks),
     appliedAt: appliedAt.map(cloneChunks),
   };
@@ -85,8 +87,20 @@ export function logCalls(
     const response = 'response' in each.outcome ? each.outcome.response : undefined;
     if (response?.type === 'status') log.memberNames.set(response.header.memberId, memberName(call.member));
     if (response && 'members' in response) for (const member of response.members) log.memberNames.set(member.id, hostOf(member));
+    if (response?.type === 'memberAdd' && response.member.isLearner && !hasPlacedLearner(log, call.begunAt, each.time))
+      log.unplacedLearners.set(response.member.id, { generation: call.generation, addedAt: each.time, removals: [] });
     chunkPush(log.ended, endCall(call, each.outcome, each.time));
   }
+  for (const { action } of actions) {
+    if (action.type !== 'call' || action.request.type !== 'memberRemove') continue;
+    const learner = log.unplacedLearners.get(action.request.id);
+    if (learner) log.unplacedLearners.set(action.request.id, { ...learner, removals: [...learner.removals, action.call] });
+  }
+}
+
+/** Whether a slot has become a learner in this interval. */
+function hasPlacedLearner({ configs }: CallLog, from: number, to: number): boolean {
+  return configs.some(({ at, learners }, i) => at >= from && at <= to && (learners & ~(configs[i - 1]?.learners ?? 0)) !== 0);
 }
 
 function logRow({ open, generations, applied, terms, configs, committedAt, appliedAt }: CallLog, row: Row): void {
@@ -99,7 +113,14 @@ function logRow({ open, generations, applied, terms, configs, committedAt, appli
   } else if (kind === ROW_KIND.config) {
     const last = configs.at(-1);
     if (last === undefined || (generation - last.generation || index - last.index) > 0)
-      configs.push({ generation, index, at, voters: ConfigRow.voters(row), learners: ConfigRow.learners(row) });
+      configs.push({
+        generation,
+        index,
+        at,
+        voters: ConfigRow.voters(row),
+        learners: ConfigRow.learners(row),
+        unplacedVoters: row.b,
+      });
   } else if (kind === ROW_KIND.commit) noteTime(committedAt, generation, row);
   else if (kind === ROW_KIND.apply) {
     noteTime(appliedAt, generation, row);

@@ -106,6 +106,7 @@ export function createChangeState(members: number): ChangeState {
       clients: [],
       voters,
       learners: [],
+      unplacedVoters: 0,
       isJoint: false,
       generation: 0,
       loss: undefined,

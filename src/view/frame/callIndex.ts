@@ -31,6 +31,14 @@ export interface LoggedConfig {
   readonly at: number;
   readonly voters: number;
   readonly learners: number;
+  readonly unplacedVoters: number;
+}
+
+/** A learner whose peer URL matches no machine. `removals` are the calls that have asked to remove it. */
+export interface UnplacedLearner {
+  readonly generation: number;
+  readonly addedAt: number;
+  readonly removals: readonly number[];
 }
 
 /** The creation of a watch, and the events from before it that its client has received. */
@@ -89,6 +97,7 @@ export interface CallLog {
   readonly memberNames: Map<Id64, string>;
   readonly terms: TermStart[];
   readonly configs: LoggedConfig[];
+  readonly unplacedLearners: Map<Id64, UnplacedLearner>;
   /** By generation, then by log index. */
   readonly committedAt: Chunks<number>[];
   readonly appliedAt: Chunks<number>[];

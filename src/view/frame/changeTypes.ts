@@ -129,6 +129,8 @@ export type StatedChange =
       readonly added: readonly string[];
       readonly learners: readonly string[];
       readonly removed: readonly string[];
+      /** By how much the number of voters without a machine has changed, if at all. */
+      readonly unplaced?: number;
       readonly needed: number;
       readonly voters: number;
     }
@@ -163,8 +165,8 @@ export type StatedChange =
    * lacked none, they learned that the entry at `committedIndex` is committed.
    */
   | ({ readonly type: 'caughtUp'; readonly entries: number | undefined; readonly committedIndex?: number } & OfMembers)
-  /** An acknowledged write was in the logs of `count` members, and not in those of `members`. */
-  | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number } & OfMembers)
+  /** An acknowledged write was in the logs of `count` members, and not in those of `members` or of `unplaced` others. */
+  | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number; readonly unplaced?: number } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)
   /** The overwritten entries included writes of commands. */
   | ({ readonly type: 'writeDiscarded' } & NamedWrites & Overwrite)
@@ -312,6 +314,7 @@ export interface ClusterFacts {
   /** The voters and learners are those of the latest configuration that was not joint. */
   readonly voters: readonly number[];
   readonly learners: readonly number[];
+  readonly unplacedVoters: number;
   readonly isJoint: boolean;
   readonly generation: number;
   readonly loss: CommittedLoss | undefined;

@@ -118,6 +118,8 @@ export type ResultFacts =
       readonly changed?: number | undefined;
       readonly isLearner: boolean;
       readonly awaitsStart?: boolean;
+      /** The added member's peer URL matches no machine. */
+      readonly isUnplaced?: boolean;
     }
   | { readonly type: 'leaderMoved'; readonly leader?: number | undefined }
   /** The kinds of alarm that are active, or that the command has cleared. */

@@ -10,6 +10,7 @@ export type ProcedureHintType =
   | 'wipedAndStarted'
   | 'notStarted'
   | 'noMachine'
+  | 'removeUnplaced'
   | 'otherName'
   // Files.
   | 'running'
@@ -59,9 +60,10 @@ export function memberAddHints(
   pending: readonly Action[],
   name: string,
   peerUrls: readonly string[],
+  offersRemedy = false,
 ): readonly ProcedureHint[] {
   const ordinal = peerUrls.map(machineAt).find((each) => each > 0);
-  if (ordinal === undefined) return [procedureHint('noMachine', [], peerUrls.join(','))];
+  if (ordinal === undefined) return [procedureHint('noMachine', [], peerUrls.join(',')), ...(offersRemedy ? [procedureHint('removeUnplaced')] : [])];
   return [
     startHint(frame, pending, ordinal),
     ...(name === memberName(ordinal) ? [] : [procedureHint('otherName', [ordinal], name)]),

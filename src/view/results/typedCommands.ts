@@ -37,17 +37,23 @@ export function wholeResultOf(
 }
 
 /**
- * A response has ids, not ordinals. So the member is the one that the only configuration change during the call is about. The
- * counts are that change's too, because a follower that forwards a promotion may list the members before it has applied it.
+ * A response has ids, not ordinals. So the member is the one that the only configuration change during the call is about. A
+ * promotion's counts are that change's too, because a follower that forwards it may list the members before it has applied it.
  */
 export function changedMember({ callIndex, members }: Frame, { begunAt, at, request }: CommandResult) {
-  const { configs } = callIndex.log;
+  const { configs, unplacedLearners } = callIndex.log;
   const [after, ...others] = configs.filter((each) => each.at >= begunAt && each.at <= at);
   const before = configs.findLast((each) => each.at < begunAt);
   if (before === undefined || after === undefined || others.length > 0) return undefined;
   const [changed] = ordinalsIn((before.voters ^ after.voters) | (before.learners ^ after.learners));
   const added = request === 'memberAdd' ? members[(changed ?? 0) - 1] : undefined;
-  const voters = ordinalsIn(after.voters).length;
-  const learners = ordinalsIn(after.learners).length;
-  return { changed, voters, learners, awaitsStart: added !== undefined && membershipStatusOf(added) === 'joining' };
+  const counts = { voters: ordinalsIn(after.voters).length + after.unplacedVoters, learners: ordinalsIn(after.learners).length };
+  const isUnplaced =
+    after.unplacedVoters > before.unplacedVoters || [...unplacedLearners.values()].some(({ addedAt }) => addedAt === at);
+  return {
+    ...(request === 'memberPromote' && counts),
+    ...(isUnplaced && request === 'memberAdd' && { isUnplaced }),
+    changed,
+    awaitsStart: added !== undefined && membershipStatusOf(added) === 'joining',
+  };
 }

@@ -109,6 +109,7 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
     network: now.network === undefined || isShape(now.network, instant),
     statesLostMajority: !isCountable(instant) || after.hasMajority !== /No majority/.test(text),
     tolerance: now.tolerance === undefined || !isCountable(instant) || now.tolerance.count <= spare,
+    unplaced: !isCountable(instant) || now.unplaced.voters === after.voters.filter((ordinal) => ordinal === 0).length,
     oldData: !past.isSafe || now.oldData.every((name) => (past.appliedBy[ordinalOf(name)] ?? 0) < highestApplied(instant)),
     clients: now.clients.every(
       ({ activity, owner }) => checkActivity(activity, instant) === true && isOwner(owner, activity, instant),

@@ -181,7 +181,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           describeOmitted: options.describeOmitted,
           offerRestore: manual === undefined ? options.offerRestore : undefined,
-          hintsForAdded: (name, peerUrls) => memberAddHints(run.frame(), run.pendingActions(), name, peerUrls),
+          hintsForAdded: (name, peerUrls) =>
+            memberAddHints(run.frame(), run.pendingActions(), name, peerUrls, run.state().annotations.challenge === undefined),
           startMember: options.startMember && ((start) => options.startMember?.(start, get(), client)),
           canStartMember: () => run.state().annotations.challenge === undefined,
           loadFaults: options.loadFaults?.bind(undefined, manual),

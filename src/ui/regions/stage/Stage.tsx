@@ -30,6 +30,7 @@ import { LinkLayer } from './links/LinkLayer.tsx';
 import { MemberBadges } from './members/Badges.tsx';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
+import { UnplacedMembers } from './members/UnplacedMembers.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
@@ -150,6 +151,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         </StageCanvas>
         <svg className={styles.foreground} width={width} height={height} role="presentation">
           <FaultLabels plan={plan} />
+          <UnplacedMembers plan={plan} />
           <Tally fontSize={layout.smallFontSize} />
           <MemberLayer className={styles.members} plan={plan} menus={menus} hasRevisions={options.hasRevisions} />
           <g className={styles.members}>

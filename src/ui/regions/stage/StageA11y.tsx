@@ -21,6 +21,7 @@ import {
   presentOrdinals,
   statedNetworkOf,
   stopLabelOf,
+  unplacedMembersOf,
   voteTallyOf,
 } from '../../../view/index.ts';
 import type { RunAnnotations, Site } from '../../../workers/index.ts';
@@ -35,6 +36,7 @@ import { leaseBars } from './clients/leaseBars.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
+import { useUnplacedText } from './members/UnplacedMembers.tsx';
 import type { StageMessages } from './menus/menuItems.ts';
 
 interface StageA11yProps {
@@ -61,6 +63,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
   const flights = drawnFlights(frame.flights, drawn).length;
   const shape = statedNetworkOf(frame);
   const network = shape && formatNetwork(allMessages, shape);
+  const unplaced = useUnplacedText(unplacedMembersOf(frame));
   return (
     <div className="visually-hidden">
       <ul aria-label={messages.title} data-flights={flights}>
@@ -87,6 +90,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
               .join(messages.comma)}
           </li>
         ))}
+        {unplaced && <li data-unplaced>{unplaced}</li>}
         {network && (
           <li data-network={shape.type}>
             {network.statement} {network.details}

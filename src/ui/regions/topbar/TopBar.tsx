@@ -2,6 +2,7 @@
 
 import { memo } from 'react';
 import { LANGUAGES } from '../../../i18n/index.ts';
+import { unplacedMembersOf } from '../../../view/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -73,7 +74,10 @@ export const TopBar = memo(function TopBar({ isCompact = false }: { readonly isC
 
 function ClusterMenu() {
   const { chrome, topbar } = useMessages();
-  const size = useFrame(({ config }) => config.voters.length + config.learners.length);
+  const size = useFrame((frame) => {
+    const { voters, learners, unplacedVoters } = frame.config;
+    return voters.length + learners.length + unplacedVoters + unplacedMembersOf(frame).learners;
+  });
   return <CommandMenu menu="cluster" label={chrome.sceneMenu(chrome.scene(size))} button={topbar.cluster} />;
 }
 

@@ -263,6 +263,7 @@ const QUIET: Now = {
   shortage: undefined,
   network: undefined,
   tolerance: undefined,
+  unplaced: { voters: 0, learners: 0 },
   oldData: [],
   clients: [],
   writes: undefined,

@@ -7,6 +7,7 @@ import {
   type MemberFrame,
   membershipStatusOf,
   timingOf,
+  unplacedMembersOf,
   voteMarks,
   votersOf,
 } from '../../../../view/index.ts';
@@ -104,7 +105,8 @@ export function applyCanvasDelta(state: CanvasState, { flights: delta, ...rest }
 
 /** Rings of the running voters. Candidates get none, because they show their votes instead. */
 function ringsOf(frame: Frame): readonly Ring[] {
-  const voters = votersOf(frame).map((voter) => voter.ordinal);
+  // A voter without a machine has the ordinal 0, and is never heard.
+  const voters = [...votersOf(frame).map((voter) => voter.ordinal), ...new Array<number>(unplacedMembersOf(frame).voters).fill(0)];
   return frame.members
     .filter((member) => member.health === 'up' && membershipStatusOf(member) === 'voter' && voteMarks(frame, member).length < 2)
     .map(({ ordinal, term, health, timerFrom, timerAt, isTimeoutChosen, heardAt, role }) => {

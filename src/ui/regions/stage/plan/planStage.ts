@@ -2,8 +2,9 @@
  * Lays out the stage: the members, then the walls, and then the labels of walls, islands and faults. The result is the stage's
  * plan, which the layers only draw. The clients' cards are a second step, because they change more often.
  */
+
 import type { Messages } from '../../../../i18n/index.ts';
-import { type Frame, memoize } from '../../../../view/index.ts';
+import { type Frame, memoize, type UnplacedMembers, unplacedMembersOf } from '../../../../view/index.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { chooseLayout, type LayoutRequest } from '../geometry/chooseLayout.ts';
 import { maximizeButtonRect } from '../geometry/labelPlacer.ts';
@@ -13,13 +14,16 @@ import { faultLabelsOf, type LinkFacts } from './faultTexts.ts';
 import { moveButtonRects } from './moveButtonRects.ts';
 import { type PlacedFaultLabel, placeFaultLabels } from './placeFaultLabels.ts';
 import { type PartitionFacts, type PlacedPartition, placePartition } from './placePartition.ts';
+import { placeUnplacedMembers, type UnplacedMark } from './placeUnplacedMembers.ts';
 
-export type NetworkFacts = PartitionFacts & LinkFacts;
+export type NetworkFacts = PartitionFacts & LinkFacts & { readonly unplaced: UnplacedMembers };
 
 /** The parts of a frame that the plan depends on. Messages and elections do not change them. */
-export function networkFactsOf({ cut, walls, islands, faults: { rules, latencies }, environment }: Frame): NetworkFacts {
+export function networkFactsOf(frame: Frame): NetworkFacts {
+  const { cut, walls, islands, environment } = frame;
+  const { rules, latencies } = frame.faults;
   const groups = islands.map(({ label, members, needed, hasQuorum }) => ({ label, members, needed, hasQuorum }));
-  return { cut, walls, islands: groups, faults: { rules, latencies }, environment };
+  return { cut, walls, islands: groups, faults: { rules, latencies }, environment, unplaced: unplacedMembersOf(frame) };
 }
 
 export interface RingRequest extends LayoutRequest {
@@ -51,6 +55,8 @@ export interface StagePlan extends Pick<StageRequest, 'mayMergeCards'>, Pick<Pla
   readonly hasList: boolean;
   readonly partition: PlacedPartition;
   readonly faultLabels: readonly PlacedFaultLabel[];
+  readonly unplaced: UnplacedMembers;
+  readonly unplacedMark: UnplacedMark | undefined;
 }
 
 /** @param layout replaces the members' final positions while they move */
@@ -61,6 +67,15 @@ export function planStage(request: StageRequest, layout = placeMembers(request.m
   const { lines: walls, cutLinks } = partition;
   const labels = [...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
   if (!request.isPhone) labels.push(maximizeButtonRect(layout));
+  const { unplaced } = network;
+  const unplacedMark = placeUnplacedMembers(
+    unplaced.voters + unplaced.learners,
+    messages.unplacedMembers.captions,
+    layout,
+    walls,
+    labels,
+  );
+  if (unplacedMark !== undefined) labels.push(unplacedMark);
   const faultLabels = placeFaultLabels(faultLabelsOf(network, placedOrdinals(layout), messages, drawn), layout, walls, labels);
   labels.push(...faultLabels);
   return {
@@ -69,6 +84,8 @@ export function planStage(request: StageRequest, layout = placeMembers(request.m
     hasList: listHeight + listWidth > 0,
     partition,
     faultLabels,
+    unplaced,
+    unplacedMark,
     walls,
     labels,
     cutLinks,
