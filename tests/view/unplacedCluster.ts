@@ -29,7 +29,7 @@ export function startCluster(members: number) {
   const scenario = freshScenario(members, 7);
   const run = createInlineRun(scenario);
   const consoles = createConsoles(run);
-  const createBuilder = () => createFrameBuilder(createRecording(members, scenario), MEMBER_NAMES);
+  const createBuilder = () => createFrameBuilder(createRecording(members), MEMBER_NAMES);
   const builder = createBuilder();
   const checkpoint = createViewCheckpoint(members);
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));

@@ -40,7 +40,7 @@ function leaderStatus(status: LeaderStatus): string {
     case 'noLeaderYet':
       return '尚未选出 Leader。';
     case 'noLeader':
-      return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已挂起' : '没有在运行'}`}，需要重新选举。`;
+      return `${status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} ${status.isPaused ? '已挂起' : status.isNoCrash ? '没有在运行' : '已宕机'}`}，需要重新选举。`;
     case 'noElection': {
       const cause = { oldLogs: '日志不够新，', slow: '消息传得太慢，', tooFew: '', unpromoted: '' };
       return `${cause[status.obstacle?.type ?? 'tooFew']}没有节点能赢得选举。`;
@@ -198,7 +198,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'joint':
       return `集群${tense('正在进行', '开始')}成员变更，需要新旧两个多数派都同意。`;
     case 'stopped':
-      return `${list(news.members)} ${tense('没有在运行', '停止了运行')}。`;
+      return `${list(news.members)} ${news.isNoCrash ? tense('没有在运行', '停止了运行') : tense('已宕机', '宕机了')}。`;
     case 'paused':
       return `${list(news.members)} ${tense('已', '被')}挂起。`;
     case 'blocked':

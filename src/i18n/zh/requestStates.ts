@@ -13,7 +13,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'notConnected':
       return ['未连接', state.isCutOff ? '客户端已断网，连不上任何节点。' : '客户端断开了连接，在等待重连。'];
     case 'notRunning': {
-      const absent = `${state.member} ${state.isPaused ? '已挂起' : '没有在运行'}`;
+      const absent = `${state.member} ${state.isPaused ? '已挂起' : state.isNoCrash ? '没有在运行' : '已宕机'}`;
       return [absent, `${absent}，无法响应。`];
     }
     case 'notReady':

@@ -156,7 +156,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   request: ({ member, text, attempt }, { name }) => [
     `客户端把“${text}”发往 ${name(member)}${attempt > 1 ? `（第 ${attempt} 次尝试）` : ''}。`,
   ],
-  requestLost: ({ member }, { name }) => [`${name(member)} 的进程没有运行，请求未能送达。`],
+  requestLost: ({ member }, { name }) => [`${name(member)} 没有在运行，请求未能送达。`],
   arrival: ({ member }, { name }) => [`请求到达 ${name(member)}。`],
   cancelArrived: ({ member }, { name }) => [`${name(member)} 得知客户端已取消请求。`],
   proposal: ({ member, isInternal, use }, w) => [

@@ -14,7 +14,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)} 启动时的任期是 ${term}，此后没见过更高的任期。`,
     '任期保存在磁盘上，重启后不会丢失。',
   ],
-  notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} ${isRemoved ? '已被移出集群，不再运行' : '的进程没有运行'}。`],
+  notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} ${isRemoved ? '已被移出集群，不再运行' : '没有在运行'}。`],
   paused: ({ member }, { name }) => [`${name(member)} 的进程被挂起，计时器不再走动，发来的消息都在排队。`],
   slowDisk: ({ member, took, isBlocking }, { name }) => [
     took === undefined
@@ -73,7 +73,7 @@ export const whyStates: SentenceTable<StateReason> = {
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
     isRunning
       ? `${name(member)} 无法与 Leader ${name(leader)} 通信。`
-      : `${name(member)} 以为 Leader 还是 ${name(leader)}，但 ${name(leader)} 已不在运行。`,
+      : `${name(member)} 以为 Leader 还是 ${name(leader)}，但 ${name(leader)} 没有在运行。`,
   ],
 
   timedOutLater: ({ winner, other, at, timeout, otherTimeout, left }, { name, clock }) => [

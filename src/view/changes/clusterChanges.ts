@@ -14,6 +14,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { withNamedLinks } from '../frame/messageRules.ts';
+import { stopKindOf } from '../frame/stopLabel.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { arrivedVoters } from './arrivedVotes.ts';
 import { withPeriodOf } from './clusterPeriods.ts';
@@ -178,7 +179,7 @@ function presenceChange(
     case 'cutOff':
       return cutOffChange(frame, member, old, before);
     default:
-      return { type: presence, members };
+      return { type: presence, members, ...stopKindOf([member]) };
   }
 }
 

@@ -17,6 +17,7 @@ import type { SafetyBreach } from '../frame/logTypes.ts';
 import type { VoteRejection } from '../frame/missingVotes.ts';
 import type { NetworkShape } from '../frame/networkShape.ts';
 import type { VoterCount } from '../frame/quorum.ts';
+import type { StopKind } from '../frame/stopLabel.ts';
 import type { SnapshotNeed } from '../selectors/catchUp.ts';
 import type { SplitTally, VoteLosses } from '../selectors/election.ts';
 import type { LostWrite } from '../selectors/lostWrite.ts';
@@ -45,7 +46,7 @@ export type LeaderStatus =
   /** No leader has been elected yet. */
   | { readonly type: 'noLeaderYet' }
   /** There is no leader. `stopped` names the previous one, if it was stopped or paused. */
-  | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
+  | ({ readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean } & StopKind)
   /** No member can be elected. Without an obstacle, message or disk faults are the cause. */
   | { readonly type: 'noElection'; readonly obstacle: ElectionObstacle | undefined; readonly claims: readonly Claim[] };
 

@@ -23,6 +23,7 @@ import { memberShortageOf } from '../facts/shortage.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
+import { stopKindOf } from '../frame/stopLabel.ts';
 import { hasFailedEarlier, isCampaigning } from '../selectors/election.ts';
 import { mainVoteRejection } from '../selectors/voteRejections.ts';
 import { explainElection, explainUnelectable } from './election.ts';
@@ -69,7 +70,8 @@ function explainNoLeader(frame: Frame): Explanation {
   const claims = claimNoElection(modelOf(frame), frame.members);
   if (claims.length > 0) return { leaderStatus: { type: 'noElection', obstacle, claims }, why };
   if (former === undefined && frame.lastLedTerm === 0) return { leaderStatus: { type: 'noLeaderYet' }, why };
-  return { leaderStatus: { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' }, why };
+  const stop = { stopped: absence && former?.name, isPaused: absence === 'paused', ...(former && stopKindOf([former])) };
+  return { leaderStatus: { type: 'noLeader', ...stop }, why };
 }
 
 /** Describes an election that neither links nor logs rule out. */

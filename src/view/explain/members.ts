@@ -23,6 +23,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, matchingIndex, namesOf } from '../frame/lookup.ts';
 import { isPresent, membershipStatusOf, transferOf, votersOf } from '../frame/membership.ts';
 import { majoritiesOf } from '../frame/quorum.ts';
+import { stopKindOf } from '../frame/stopLabel.ts';
 import { isSnapshotArriving, laggingMembers, snapshotNeedOf } from '../selectors/catchUp.ts';
 import { explainElection } from './election.ts';
 import type { Finding, Rationale } from './explanation.ts';
@@ -85,7 +86,7 @@ export function explainAbsent(frame: Frame, type: 'stopped' | 'paused' | 'blocke
   // A member of a replaced cluster counts as stopped in the new one, although it may be running.
   const members = membersWhere(frame, (member) => member.former === undefined && absenceOf(frame, member) === type);
   if (members.length === 0) return undefined;
-  return { activity: { type, members: namesOf(members) } };
+  return { activity: { type, members: namesOf(members), ...stopKindOf(members) } };
 }
 
 export function cutOffMembers(frame: Frame, leader: MemberFrame): readonly MemberFrame[] {

@@ -7,6 +7,7 @@ import type { RequestState } from '../frame/callPhase.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
+import { stopKindOf } from '../frame/stopLabel.ts';
 
 /** A request has no state while it is on its way, or if its member serves it without Raft. With `isWithheld` it is never `lost`. */
 export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false): RequestState | undefined {
@@ -25,7 +26,7 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
   )
     return { type: 'lost', member, leader: memberName(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
-  if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused };
+  if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused, ...stopKindOf([endpoint]) };
   // A process that has booted since the request arrived does not have it.
   if (endpoint.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
   switch (phase.type) {

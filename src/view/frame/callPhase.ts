@@ -1,4 +1,5 @@
 /** Defines the phase of a call in a frame. `../fold/callPhases.ts` computes it. */
+import type { StopKind } from './stopLabel.ts';
 
 /** How far the latest attempt of a call has come, as recorded by the members. A response does not change it. */
 export type CallPhase =
@@ -24,7 +25,7 @@ export type CallPhase =
 export type RequestState =
   /** No member has the request. `isCutOff` means that the client is isolated. */
   | { readonly type: 'notConnected'; readonly isCutOff: boolean }
-  | { readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean }
+  | ({ readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean } & StopKind)
   /** The member has not applied its own attributes yet. If `awaitsLogin` is set, it has not applied the client's login. */
   | { readonly type: 'notReady'; readonly member: string; readonly awaitsLogin: boolean }
   /** The member knows no leader ('noLeader'), or will forward the request after its current fsync ('proposed'). */

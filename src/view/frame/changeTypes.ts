@@ -12,6 +12,7 @@ import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
 import type { NetworkEffect } from './networkTypes.ts';
 import type { VoterCount } from './quorum.ts';
+import type { StopKind } from './stopLabel.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;
@@ -137,7 +138,7 @@ export type StatedChange =
   /** The cluster entered joint consensus. Raft §6. */
   | { readonly type: 'joint' }
   /** A `blocked` member waits for an fsync that outlasts an election timeout. A `starting` one has not heard from a leader yet. */
-  | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' } & OfMembers)
+  | ({ readonly type: 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'threw' | 'starting' } & OfMembers & StopKind)
   | ({ readonly type: 'exited'; readonly cause?: FailedStart | undefined } & OfMembers)
   /** These members exited because they had been removed from the cluster. */
   | ({ readonly type: 'exitedRemoved' } & OfMembers)
@@ -166,7 +167,13 @@ export type StatedChange =
    */
   | ({ readonly type: 'caughtUp'; readonly entries: number | undefined; readonly committedIndex?: number } & OfMembers)
   /** An acknowledged write was in the logs of `count` members, and not in those of `members` or of `unplaced` others. */
-  | ({ readonly type: 'storedOn'; readonly call: number; readonly write: string; readonly count: number; readonly unplaced?: number } & OfMembers)
+  | ({
+      readonly type: 'storedOn';
+      readonly call: number;
+      readonly write: string;
+      readonly count: number;
+      readonly unplaced?: number;
+    } & OfMembers)
   | ({ readonly type: 'replaces' } & Overwrite)
   /** The overwritten entries included writes of commands. */
   | ({ readonly type: 'writeDiscarded' } & NamedWrites & Overwrite)

@@ -13,3 +13,12 @@ export function stopLabelOf({
   if (ending === 'removed') return { type: 'exited' };
   return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
 }
+
+/** For the data of a sentence about members that are down. Chinese has a word for that only after a crash. */
+export interface StopKind {
+  readonly isNoCrash?: true;
+}
+
+export function stopKindOf(members: readonly MemberFrame[]): StopKind {
+  return members.some((member) => member.health !== 'up' && (!member.hasStarted || stopLabelOf(member))) ? { isNoCrash: true } : {};
+}

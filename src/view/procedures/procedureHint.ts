@@ -63,7 +63,8 @@ export function memberAddHints(
   offersRemedy = false,
 ): readonly ProcedureHint[] {
   const ordinal = peerUrls.map(machineAt).find((each) => each > 0);
-  if (ordinal === undefined) return [procedureHint('noMachine', [], peerUrls.join(',')), ...(offersRemedy ? [procedureHint('removeUnplaced')] : [])];
+  if (ordinal === undefined)
+    return [procedureHint('noMachine', [], peerUrls.join(',')), ...(offersRemedy ? [procedureHint('removeUnplaced')] : [])];
   return [
     startHint(frame, pending, ordinal),
     ...(name === memberName(ordinal) ? [] : [procedureHint('otherName', [ordinal], name)]),

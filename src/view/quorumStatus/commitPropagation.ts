@@ -14,6 +14,7 @@ import {
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { isPresent, votersOf } from '../frame/membership.ts';
+import { countUnplacedVoters } from '../frame/unplacedMembers.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { PropagationState, QuorumStatusData } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
@@ -65,7 +66,7 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     term: leader.term,
     index,
     upToDate: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
-    members: voters.length,
+    members: voters.length + countUnplacedVoters(frame.config),
     learners: frame.members.filter((member) => member.isLearner).length,
     tolerated: tolerance?.tolerated,
     critical: tolerance?.critical.map(({ name }) => name) ?? [],
