@@ -46,11 +46,8 @@ function openConsole(settings: Partial<Scenario> = {}) {
       expect(
         [...seen].filter((each) => each !== before && !said()?.startsWith(each ?? '?') && !each?.endsWith('is in progress.')),
       ).toEqual([]);
-      const numbers = [ENGLISH, CHINESE].map((each) =>
-        said(each)
-          ?.match(/\d+|undefined/g)
-          ?.sort(),
-      );
+      // Chinese words “3 of 3” as all, and “0 of 3” as none.
+      const numbers = [ENGLISH, CHINESE].map((each) => new Set(said(each)?.match(/[1-9]\d*|undefined/g)));
       expect(numbers[1]).toEqual(numbers[0]);
       return said();
     },

@@ -214,7 +214,7 @@ it('counts the old cluster beside a forced one by its own configuration, and see
 it('does not say "No quorum" while the old cluster has a leader and the forced one is down', () => {
   const { fault, page } = splitBrain();
   fault('stop 1');
-  expect(page()).toContain('The old cluster still has a leader.');
+  expect(page()).toContain('n2 leads the old cluster');
   expect(page()).not.toContain('No quorum');
 });
 
@@ -325,7 +325,7 @@ it('speaks of no other members when the only one is blocked in fsync', () => {
   const { fault, put, page } = cluster(1);
   fault('disk 1 stall');
   put(1);
-  expect(page()).toContain('Too few voters are left for a quorum.');
+  expect(page()).toContain('A majority is 1 of 1, but n1’s disk is stalled.');
 });
 
 it('does not say that a member applies a committed entry that its stalled disk lacks', () => {

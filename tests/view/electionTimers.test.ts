@@ -66,12 +66,12 @@ test('a timer with a pending timeout action expires first', () => {
   const summaryOf = (shown: Frame) => [explain(shown).why, quorumStatusOf(shown)];
   expect(summaryOf(frame)).toMatchObject([
     { type: 'firstTimer', member: 'n1' },
-    { type: 'noLeader', first: 'n1' },
+    { type: 'condition', why: { member: 'n1' } },
   ]);
   const due = frameAfter(frame, [{ type: 'electionTimeout', members: [3] }]);
   expect(summaryOf(due)).toMatchObject([
     { type: 'firstTimer', member: 'n3' },
-    { type: 'noLeader', first: 'n3' },
+    { type: 'condition', why: { member: 'n3' } },
   ]);
   expect(frameAfter(frame, [])).toBe(frame);
 });

@@ -60,8 +60,8 @@ test('a new leader does not know the log of a member that it has not heard from'
 });
 
 test.each<readonly [string, Action]>([
-  ['A quorum has to wait for a slow fsync.', { type: 'disk', member: 3, syncTime: 'stall' }],
-  ['Too few voters are left for a quorum.', { type: 'disk', member: 1, syncTime: 'stall' }],
+  ['A quorum has to wait for an fsync.', { type: 'disk', member: 3, syncTime: 'stall' }],
+  ['Nothing new can be committed.', { type: 'disk', member: 1, syncTime: 'stall' }],
 ])('with a slow disk on n2 and stalled ones elsewhere: %s', (sentence, fault) => {
   const { play, page } = scene();
   play(

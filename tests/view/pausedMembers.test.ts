@@ -15,7 +15,7 @@ const textOf = (frame: Frame) => pageSentences(withChangeList(frame), ['statemen
 
 test('the headline and the quorum card', () => {
   expect(textOf(frameWithPaused(2))).toEqual(
-    expect.arrayContaining(['n2 is paused.', 'put color red is waiting', 'Resume n2, or connect to n3.']),
+    expect.arrayContaining(['n2 is paused, so it cannot respond.', 'put color red is waiting', 'Resume n2, or connect to n3.']),
   );
   expect(textOf({ ...frameWithPaused(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
   expect(textOf(frameWithPaused(2, 3))).toContain('Resume n2 or n3.');

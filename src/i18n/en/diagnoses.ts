@@ -164,6 +164,7 @@ export const diagnoses = {
   pendingWrite: {
     open: 'The write may still be committed or lost.',
     safe: 'No election can lose the write.',
+    safeButBlocked: 'No election can lose the write, but it commits only after a repair or a new election.',
     lost: 'The write can no longer be committed.',
     committed: '',
     none: '',

@@ -109,6 +109,7 @@ export const quorum = {
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
+  waitsForDisk: 'A quorum has to wait for an fsync.',
   noElection: 'No leader can be elected',
   faults: describeFaults,
   callWaits: (call: string, responder: string, hasTimeout: boolean) =>

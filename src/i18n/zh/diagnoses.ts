@@ -131,6 +131,7 @@ export const diagnoses: typeof english = {
   pendingWrite: {
     open: '这次写入可能提交，也可能丢失。',
     safe: '无论谁当选，这次写入都不会丢失。',
+    safeButBlocked: '无论谁当选，这次写入都不会丢失，但要等故障修复或重新选举后才能提交。',
     lost: '这次写入已不可能提交。',
     committed: '',
     none: '',

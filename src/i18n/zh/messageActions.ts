@@ -26,7 +26,7 @@ function single(verb: string): ActionTexts {
     label: ({ text, variant }) => (variant === 'absent' ? [`${verb}未生效`, '未生效'] : [`${verb}一条${what(text)}`, verb]),
     done: (subject) =>
       subject.variant === 'absent'
-        ? spaced`当时${on(subject)}的这条${what(subject.text)}不在传输中，${verb}未生效`
+        ? spaced`${on(subject).trimStart()}的这条${what(subject.text)}不在传输中，${verb}未生效`
         : `已${verb}${on(subject)}的${subject.variant === 'outbound' ? '' : '一条'}${what(subject.text)}`,
     branchWithout: ({ text }) => `未${verb}${what(text)}`,
   };
@@ -45,12 +45,16 @@ function random(noun: string, ended: string, active: (amount: string) => string)
 
 function describeRelease(subject: ActionSubject): string {
   const { ended, text } = subject;
-  const links = on(subject).trim();
-  if (ended === undefined) return `${links}不再丢弃或扣留${text === '' ? '消息' : ` ${text}`}`;
-  const phrase = (verb: string, types: readonly string[]) =>
-    types.length === 0 ? [] : `不再${verb}${types.length > 1 ? '消息' : ` ${types[0]}`}`;
-  const phrases = [phrase('丢弃', ended.dropped), phrase('扣留', ended.held)].flat();
-  return phrases.length === 0 ? '没有可解除的丢弃或扣留故障' : links + phrases.join('，也');
+  const named = (types: readonly string[]) => (types.length === 1 && types[0] !== '' ? ` ${types[0]}` : '消息');
+  if (ended === undefined) return `不再丢弃或扣留${on(subject)}的${named([text])}`;
+  const { dropped, held } = ended;
+  if (dropped.length === 0) return held.length === 0 ? '没有可解除的丢弃或扣留故障' : `不再扣留${on(subject)}的${named(held)}`;
+  return `不再丢弃${on(subject)}的${named(dropped)}${held.length === 0 ? '' : `，也不再扣留${named(held)}`}`;
+}
+
+function every(verb: string, subject: ActionSubject): string {
+  const place = on(subject);
+  return `${verb}${place}的${place.startsWith('所有') ? '' : '所有'} ${subject.text}`;
 }
 
 export const messageActions: typeof english = {
@@ -64,12 +68,12 @@ export const messageActions: typeof english = {
   },
   drop: {
     label: ({ text }) => [`丢弃 ${text}`, '丢弃'],
-    done: (subject) => `丢弃${on(subject)}的所有 ${subject.text}`,
+    done: (subject) => every('丢弃', subject),
     branchWithout: ({ text }) => `未丢弃 ${text}`,
   },
   hold: {
     label: ({ text }) => [`扣留 ${text}`, '扣留'],
-    done: (subject) => `扣留${on(subject)}的所有 ${subject.text}`,
+    done: (subject) => every('扣留', subject),
     branchWithout: ({ text }) => `未扣留 ${text}`,
   },
   release: {

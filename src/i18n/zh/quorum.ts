@@ -90,6 +90,7 @@ export const quorum: typeof english = {
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
+  waitsForDisk: '要等 fsync 返回，才能凑齐多数派。',
   noElection: '选不出 Leader',
   faults: describeFaults,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派才能完成${ends ? '，等不到就会超时' : ''}。`,

@@ -94,7 +94,7 @@ export function requestProgressOf(frame: Frame, call: CallFrame, isWithheld = fa
     (state !== undefined || (command.startsWith('lease') && hasPassed(frame, call.arrivesAt + 1))) &&
     !(endpoint !== undefined && servesImmediately(model, endpoint, call.kind === 'get' ? 'read' : 'write')) &&
     (endpoint !== undefined || hasPassed(frame, call.begunAt + 1));
-  const isInDoubt = isHeldUp || (isIdle && pendingWriteOutcomeOf(frame, call) === 'lost');
+  const isInDoubt = isHeldUp || isStranded(wait) || (isIdle && pendingWriteOutcomeOf(frame, call) === 'lost');
   const prospect: Prospect =
     entry?.completes === 'no' ? entry : { completes: isInDoubt ? 'uncertain' : 'yes', claims: entry?.claims ?? [] };
   const isRoutine = wait !== undefined && !isIdle && isRoutineStep(wait);
@@ -112,6 +112,12 @@ function isRoutineStep(wait: RequestWait): boolean {
   if (wait.type === 'request') return wait.state.type === 'forwarded' && wait.state.status === 'inFlight';
   if (wait.type === 'onMajority') return wait.endpoint !== undefined && !wait.cannotHearLeader;
   return wait.type !== 'faults' && wait.type !== 'waitsForSync' && wait.type !== 'hearsNoQuorum';
+}
+
+/** Whether this request cannot advance, even if its member would serve a new one. */
+function isStranded(wait: RequestWait | undefined): boolean {
+  if (wait?.type === 'onMajority') return wait.cannotHearLeader;
+  return wait?.type === 'request' && wait.state.type === 'forwarded' && ['held', 'paused'].includes(wait.state.status);
 }
 
 /** A write on its way to a cut-off leader has the prospect that it will have there, so that the news is announced once. */

@@ -1,5 +1,4 @@
 /** Defines the phase of a call in a frame. `../fold/callPhases.ts` computes it. */
-import type { StopKind } from './stopLabel.ts';
 
 /** How far the latest attempt of a call has come, as recorded by the members. A response does not change it. */
 export type CallPhase =
@@ -17,6 +16,11 @@ export type CallPhase =
   | { readonly type: 'forwarded' | 'lost' | 'dropped'; readonly from: number; readonly to: number; readonly flight: number }
   /** See the call's `index` and `term`. */
   | { readonly type: 'appended'; readonly leader: number };
+
+/** For the data of a sentence about members that are down. Chinese has a word for that only after a crash. */
+export interface StopKind {
+  readonly isNoCrash?: true;
+}
 
 /**
  * Says where an unanswered request is waiting. Members are identified by name. Unless stated otherwise, `member` is the member that

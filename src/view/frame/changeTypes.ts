@@ -2,7 +2,7 @@
 
 import type { Chunks } from '../../base/index.ts';
 import type { Action, FailedStart, StoreNote } from '../../sim/index.ts';
-import type { RequestState } from './callPhase.ts';
+import type { RequestState, StopKind } from './callPhase.ts';
 import type { ClusterPeriod } from './clusterPeriod.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { ActionDescription } from './faultTypes.ts';
@@ -12,7 +12,6 @@ import type { MembershipRequest } from './memberRequests.ts';
 import type { VoteRejection } from './missingVotes.ts';
 import type { NetworkEffect } from './networkTypes.ts';
 import type { VoterCount } from './quorum.ts';
-import type { StopKind } from './stopLabel.ts';
 
 /** A change is a user's action, or a fact that became different. Ids ascend along the list. */
 export type Change = { readonly id: number; readonly at: number; readonly history?: CommittedHistory } & ChangeData;

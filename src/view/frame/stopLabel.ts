@@ -1,5 +1,7 @@
 /** Names the way in which a member's process has ended. */
+
 import { isFailedStart } from '../../sim/index.ts';
+import type { StopKind } from './callPhase.ts';
 import type { MemberFrame } from './frame.ts';
 
 /** Why a member is not running; undefined after a crash, which its shape already shows. */
@@ -12,11 +14,6 @@ export function stopLabelOf({
   if (ending === 'panic') return { type: 'panicked' };
   if (ending === 'removed') return { type: 'exited' };
   return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
-}
-
-/** For the data of a sentence about members that are down. Chinese has a word for that only after a crash. */
-export interface StopKind {
-  readonly isNoCrash?: true;
 }
 
 export function stopKindOf(members: readonly MemberFrame[]): StopKind {

@@ -10,7 +10,7 @@ import {
   reaches,
   remediesOf,
 } from '../availability/index.ts';
-import type { Finding } from '../explain/explanation.ts';
+import type { ClusterActivity } from '../explain/explanation.ts';
 import { situationOf } from '../explain/leadership.ts';
 import { quorumReason } from '../explain/quorumReason.ts';
 import { withUnsafeSwitches } from '../explain/unsafeRuns.ts';
@@ -22,10 +22,11 @@ import { tallyOf } from '../frame/quorum.ts';
 import type { QuorumStatusData, RequestStatus } from './types.ts';
 import { listVoters } from './voterLists.ts';
 
-/** An empty finding says who leads, or why no member does. */
-export function conditionStatus(frame: Frame, { activity, why }: Finding): QuorumStatusData {
+/** Without an activity, it says why no single leader can commit. */
+export function conditionStatus(frame: Frame, activity?: ClusterActivity): QuorumStatusData {
   const situation = situationOf(frame, false);
-  const explanation = { ...situation.leadership, activity, why: why ?? quorumReason(activity, situation) };
+  const { leadership } = situation;
+  const explanation = activity ? { ...leadership, activity, why: quorumReason(activity, situation) } : leadership;
   return { type: 'condition', ...withUnsafeSwitches(frame, explanation) };
 }
 

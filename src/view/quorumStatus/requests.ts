@@ -21,6 +21,7 @@ function requestStatus(frame: Frame, call: CallFrame): RequestStatus | undefined
   const progress = requestProgressOf(frame, call);
   const outcome = pendingWriteOutcomeOf(frame, call);
   const isSafe = outcome === 'open' && call.index > 0 && outlookOf(frame, call) === 'safe';
+  const safety = progress.completes === 'no' ? 'safeButBlocked' : 'safe';
   const kind = call.kind === 'get' ? 'read' : 'write';
   // A request that only waits for an election is left to the election's own status.
   const needsAction = ['forwarded', 'readApply'].includes(state.type) || canServe(modelOf(frame), member, kind) === 'no';
@@ -32,6 +33,6 @@ function requestStatus(frame: Frame, call: CallFrame): RequestStatus | undefined
     ...progress,
     quorum: frame.quorum,
     diagnosis: progress.isStuck && needsAction ? diagnoseRequest(frame, member, kind, { call }) : undefined,
-    outcome: isSafe ? 'safe' : outcome,
+    outcome: isSafe ? safety : outcome,
   };
 }

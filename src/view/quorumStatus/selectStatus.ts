@@ -15,16 +15,16 @@ import { requestStatuses } from './requests.ts';
 import type { QuorumStatusData } from './types.ts';
 
 export function quorumStatusOf(frame: Frame): QuorumStatusData {
-  if (oldClusterLeader(frame) !== undefined) return conditionStatus(frame, {});
+  if (oldClusterLeader(frame) !== undefined) return conditionStatus(frame);
   const leader = leaderWithQuorum(frame);
   return (
     openElection(frame) ??
-    (safetyBreachOf(frame) && conditionStatus(frame, {})) ??
+    (safetyBreachOf(frame) && conditionStatus(frame)) ??
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
     (leader && nextCommitStatus(frame, leader)) ??
     waitingStatus(frame) ??
-    (leader ? statusUnder(frame, leader) : conditionStatus(frame, {}))
+    (leader ? statusUnder(frame, leader) : conditionStatus(frame))
   );
 }
 
@@ -49,6 +49,6 @@ function statusUnder(frame: Frame, leader: MemberFrame): QuorumStatusData {
     catchUpStatus(frame, leader) ??
     propagationStatus(frame, leader) ??
     logConflictStatus(frame, false) ??
-    (blocked ? conditionStatus(frame, blocked) : healthyStatus(frame, leader))
+    (blocked ? conditionStatus(frame, blocked.activity) : healthyStatus(frame, leader))
   );
 }

@@ -182,6 +182,6 @@ export interface RequestStatus extends RequestProgress {
   readonly quorum: number;
   /** Undefined unless the request is stuck, and waiting will not help. */
   readonly diagnosis: Diagnosis | undefined;
-  /** `safe`: the write is not committed, but every member that can be elected has it. */
-  readonly outcome: WriteOutcome | 'safe';
+  /** `safe`: the write is not committed, but every member that can be elected has it. Its leader may be blocked. */
+  readonly outcome: WriteOutcome | 'safe' | 'safeButBlocked';
 }

@@ -32,7 +32,7 @@ describe('an exchange', () => {
     const exchange = exchangeOf(await DIAGRAM_RUNS.put());
     expect(pathOf(exchange)).toEqual(['request', 'forward', 'append', 'ack', 'commit', 'response']);
     expect(phasesOf(exchange)).toEqual(['asked', 'replicating', 'committed', 'answered']);
-    expect([...exchange.counts.values()]).toEqual([{ have: 3, voters: 5 }]);
+    expect([...exchange.counts.values()]).toEqual([{ have: 3, needed: 3, voters: 5 }]);
     const arrows = arrowsOf(exchange.events);
     for (const kind of ['append', 'ack', 'commit']) expect(arrows.filter((each) => each === kind)).toHaveLength(4);
     expect(arrows).not.toContain('heartbeat');

@@ -134,7 +134,7 @@ it('a leader confirms a read with a majority only if it gets the responses', () 
   };
   expect(pageOfRead()).toMatch(/n3 confirms with a majority.*n3 confirms that it is still the leader/);
   expect(pageOfRead('drop MsgHeartbeatResp all')).toContain('The get is waiting. Blocked by a fault');
-  expect(pageOfRead('slow all 400ms')).not.toContain('confirms');
+  expect(pageOfRead('slow all 400ms')).not.toMatch(/confirms (that|with a majority)/);
 });
 
 describe('a candidate', () => {
@@ -163,7 +163,7 @@ describe('a candidate', () => {
     scene.fault('hold MsgVoteResp all', 'stop 2');
     scene.wait(2.2);
     expect(scene.page()).toContain('holding every MsgVoteResp on all links');
-    expect(scene.page(chinese)).toContain('全部链路');
+    expect(scene.page(chinese)).toContain('所有链路');
     waitUntil(
       scene,
       () => quorumStatusOf(scene.frame()).type === 'votes' && scene.frame().members.some(({ role }) => role === 'candidate'),

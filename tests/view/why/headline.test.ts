@@ -137,7 +137,7 @@ it('lists a member that has panicked among the faults', () => {
   act(cluster, { type: 'startExisting', member: 2 });
   pass(cluster, SECOND);
   expect(why(cluster, { type: 'faults' })).toContain('n2 is not running.');
-  expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 的进程没有运行。');
+  expect(why(cluster, { type: 'faults' }, 'zh')).toContain('n2 没有在运行。');
   const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, { type: 'faults' }, true);
   expect(answer?.chain[0]?.reason).toMatchObject({ type: 'stop', member: 2, how: 'panic' });
 });

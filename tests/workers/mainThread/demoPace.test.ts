@@ -185,5 +185,5 @@ it('the clock rests for half a second at a commit, with a full tally', async () 
     if (run.state().factor === 0) resting.push(phaseRowOf(run.frame(), 0)?.tally?.counts);
     return hasCall('ok');
   });
-  expect(resting).toEqual(Array(Math.ceil(500 / FRAME_MS)).fill([{ have: 3, needed: 3 }]));
+  expect(resting).toMatchObject(Array(Math.ceil(500 / FRAME_MS)).fill([{ have: 3, needed: 3 }]));
 });

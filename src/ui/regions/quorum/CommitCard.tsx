@@ -14,14 +14,13 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
   const { have, needed, voters, side } = fact.tally.limiting;
   const all = useMessages();
   const obstacle = fact.completes === 'no' && fact.obstacle && formatReason(all, fact.obstacle);
-  const older = fact.olderEntries > 0 && messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term);
   return (
     <QuorumCard
       title={side === undefined ? messages.commit(index, needed, voters, learners.length > 0) : messages.commitJoint(index)}
       count={{ have, needed, term }}
     >
       <MajorityBars count={fact} term={term} messages={messages} appearanceOf={diskAppearance} learners={learners} />
-      <CardText bold={bold} sentences={[obstacle || why, older]} />
+      <CardText bold={bold} sentences={[obstacle || why, describeOlderEntries(fact, messages)]} />
     </QuorumCard>
   );
 }
@@ -61,6 +60,11 @@ export function describeCommit(fact: QuorumStatusOf<'commit'>, messages: QuorumM
   const stopped = withState('appendHeld', 'appendDropped');
   if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) };
   return { bold, why: messages.waitingWhy(leader) };
+}
+
+/** Exported for tests. */
+export function describeOlderEntries({ entry, olderEntries, term }: QuorumStatusOf<'commit'>, messages: QuorumMessages): string {
+  return olderEntries === 0 ? '' : messages.commitsOlderEntries(entry.index - olderEntries, entry.index - 1, term);
 }
 
 const DISK_STYLES = {

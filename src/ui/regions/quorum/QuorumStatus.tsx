@@ -152,9 +152,10 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
         <CardText bold={cause} sentences={[help]} />
       </QuorumCard>
     );
+  const shortage = obstacle.cause.endsWith('Disk') ? messages.waitsForDisk : messages.tooFew;
   return (
     <QuorumCard title={messages.noQuorum} count={obstacle}>
-      <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew} sentences={[cause, help]}>
+      <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : shortage} sentences={[cause, help]}>
         {request && (
           <span translate="no">
             {all.diagnoses.sentenceSeparator}

@@ -18,7 +18,7 @@ describe('explain', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('open').frame());
     expect(leaderStatus).toEqual({ type: 'leads', leader: 'n1', term: 2 });
     expect(activity).toMatchObject({ type: 'command', phase: 'replicating', command: 'put', completes: 'yes' });
-    expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3 });
+    expect(why).toEqual({ type: 'counting', leader: 'n1', have: 1, voters: 5, needed: 3 });
   });
 
   it('follows a put from the prompt to its response', { tags: 'long' }, async () => {
@@ -38,7 +38,15 @@ describe('explain', () => {
     const { leaderStatus, activity, why } = explain(createSceneRun('election').frame());
     expect(leaderStatus).toEqual({ type: 'noLeader', stopped: 'n1', isPaused: false });
     expect(activity).toBeUndefined();
-    expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, votesInFlight: ['n2', 'n3', 'n5'], unaware: [] });
+    expect(why).toEqual({
+      type: 'votes',
+      candidate: 'n4',
+      have: 1,
+      voters: 5,
+      needed: 3,
+      votesInFlight: ['n2', 'n3', 'n5'],
+      unaware: [],
+    });
   });
 
   it('goes from election timers through PreVote to the vote', { tags: 'long' }, async () => {

@@ -138,6 +138,7 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
       expect([...sentences, formatHeadline(messages, explanation).statement].join()).not.toMatch(/undefined|NaN|n0/);
     }
     if (violation.rule === 'electionSafety' || violation.rule === 'leaderCompleteness')
-      expect([explanation.leaderStatus.type, quorumStatusOf(run.frame()).type]).toEqual(['breach', 'breach']);
+      for (const shown of [explanation, quorumStatusOf(run.frame())])
+        expect(shown).toMatchObject({ leaderStatus: { type: 'breach' } });
   }
 });

@@ -1,7 +1,7 @@
 /** The text of the commit card, given its facts. The facts themselves are tested in tests/view. */
 import { expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { describeCommit } from '../../../../src/ui/regions/quorum/CommitCard.tsx';
+import { describeCommit, describeOlderEntries } from '../../../../src/ui/regions/quorum/CommitCard.tsx';
 import type { DiskState, QuorumStatusData } from '../../../../src/view/index.ts';
 
 function cardText(have: number, states: readonly DiskState[], more: Partial<Extract<QuorumStatusData, { type: 'commit' }>> = {}) {
@@ -22,7 +22,7 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
     ...more,
   };
   const { bold, why } = describeCommit(fact, ENGLISH.quorum);
-  return `${bold} ${why}`;
+  return `${bold} ${why} ${describeOlderEntries(fact, ENGLISH.quorum)}`.trim();
 }
 
 it('names the deciding step, and never counts a copy whose acknowledgement has not arrived', () => {
