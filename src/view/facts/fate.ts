@@ -60,7 +60,8 @@ export function fateOn(frame: Frame, member: MemberFrame, index: number): EntryF
  */
 export function fateAt(frame: Frame, position: LogPosition): EntryFate {
   const holders = frame.members.filter((member) => holds(member, position));
-  return fateOf(frame, position, holders.find(({ former, lost }) => former === undefined && lost === undefined) ?? holders[0]);
+  const current = holders.filter(({ former }) => former === undefined);
+  return fateOf(frame, position, current.find(({ lost }) => lost === undefined) ?? current[0] ?? holders[0]);
 }
 
 /** The fate of a call's entry, which is also doomed once no copy of it is left. A call without an entry is `open`. */

@@ -187,7 +187,11 @@ function wipeMember(member: FoldedMember): void {
 function beginNewCluster(fold: Fold, row: Row): void {
   const { a: member, index } = row;
   fold.newCluster = { generation: BootRow.generation(row), member, index, lost: Math.max(0, fold.highestCommitIndex - index) };
-  chunkTruncate(fold.committed, Math.min(fold.committed.end, index + 1));
+  const { log = fold.committed } = fold.members[member - 1] ?? {};
+  // A member of a cluster that was replaced earlier may have committed other entries than the latest cluster.
+  let shared = 1;
+  while (shared <= index && [0, logTerm(fold.committed, shared)].includes(logTerm(log, shared))) shared++;
+  chunkTruncate(fold.committed, Math.min(fold.committed.end, shared));
   fold.highestCommitIndex = index;
   fold.config = { ...fold.config, index: 0 };
   fold.led = { term: 0, member: 0 };

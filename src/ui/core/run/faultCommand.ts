@@ -95,7 +95,7 @@ function isExiting({ members, faults }: Frame, fault: Fault): boolean {
 }
 
 /** The cluster state that fault lines and refusals refer to on the page. */
-function faultContextOf(frame: Frame, manual: ManualOperation | undefined): FaultContext {
+export function faultContextOf(frame: Frame, manual: ManualOperation | undefined): FaultContext {
   const removed = frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal);
   return {
     dialect: 'serve',

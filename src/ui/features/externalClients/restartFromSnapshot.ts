@@ -28,7 +28,7 @@ export async function restartFromSnapshot(app: AppServices): Promise<void> {
 }
 
 /** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a quorum, or if the stream fails. */
-function takeSnapshot(run: Run): Promise<string | undefined> {
+export function takeSnapshot(run: Run): Promise<string | undefined> {
   const leader = latestLeaderWithQuorum(run.frame());
   if (leader === undefined) return Promise.resolve(undefined);
   const stream = {
