@@ -53,7 +53,7 @@ export { type ChangeRow, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
-export { isCurrent, isLatest } from './facts/currentDemo.ts';
+export { isCurrent, isLatest, isOnlyWaiting } from './facts/currentDemo.ts';
 export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './facts/electionObstacle.ts';
 export { committedTerm, fateAt, fateOf } from './facts/fate.ts';
 export {

@@ -88,7 +88,6 @@ test('a paused holder loses its lock without knowing, and a rewind shows the ear
   expect(calls.map(({ text }) => text)).toEqual(['lock job: lease grant', 'lock job', 'lock job: lease grant', 'lock job']);
   run.act({ type: 'resumeClient', client: 1 });
   await wait(0.1);
-  run.act({ type: 'pauseClient', client: 1 });
   expect([label(1), isRunning(1)]).toEqual(['lock job → lost it', false]);
   run.seek(before);
   expect([headline(), label(1), label(2)]).toEqual(queue);

@@ -5,6 +5,6 @@ import { clientViews } from '../../src/ui/regions/stage/clients/clientViews.ts';
 import type { Run } from '../../src/workers/index.ts';
 
 /** The views of the stage's cards at the playhead, in English. */
-export function cardViews(run: Run, withheld: Partial<Disclosure> = {}, drawn = DEFAULT_DRAWN) {
-  return clientViews(run.frame(), { run, messages: ENGLISH, disclosure: { ...FULL_DISCLOSURE, ...withheld }, drawn });
+export function cardViews(run: Run, withheld: Partial<Disclosure> = {}, drawn = DEFAULT_DRAWN, clearedAt = 0) {
+  return clientViews(run.frame(), { run, messages: ENGLISH, disclosure: { ...FULL_DISCLOSURE, ...withheld }, drawn, clearedAt });
 }

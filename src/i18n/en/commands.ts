@@ -36,6 +36,8 @@ export const commands = {
   compareSavedNote: 'Choose it in the list, from its ⋯ menu',
   compareBranch: (name: string) => `With the branch “${name}”`,
   onlyDetailed: 'Shown in the Detailed view',
+  clearScreen: 'Clear the screen',
+  clearScreenNote: 'The data and running programs stay',
   messageLabels: 'Message labels',
   layout: 'Layout',
   maximize: 'Maximize',

@@ -17,6 +17,7 @@ export const storeChart = {
   later: (newest: number) => `Later revisions, now ${newest}`,
   keysAbove: (count: number) => `${plural(count, 'key')} above`,
   keysBelow: (count: number) => `${plural(count, 'key')} below`,
+  otherKeys: (count: number) => `Show ${plural(count, 'other key')}`,
   empty: 'The store is empty.',
   emptyWithHint: 'The store is empty. Type this in the console:',
   behind: (member: string, { revision, clusterRevision }: StoreLag) =>

@@ -37,6 +37,8 @@ export const commands: typeof english = {
   compareSavedNote: '在列表中点它的 ⋯ 菜单',
   compareBranch: (name) => `与分支“${name}”对比`,
   onlyDetailed: '在详细视图中显示',
+  clearScreen: '清屏',
+  clearScreenNote: '数据和正在运行的程序不受影响',
   messageLabels: '消息标签',
   layout: '布局',
   maximize: '最大化',

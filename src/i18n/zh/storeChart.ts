@@ -16,6 +16,7 @@ export const storeChart: typeof english = {
   later: (newest) => `之后的 revision，最新 ${newest}`,
   keysAbove: (count) => `上方还有 ${count} 个 key`,
   keysBelow: (count) => `下方还有 ${count} 个 key`,
+  otherKeys: (count) => `显示其余 ${count} 个 key`,
   empty: '存储为空。',
   emptyWithHint: '存储为空。在终端输入：',
   behind: (member, { revision, clusterRevision }) => `集群已到 revision ${clusterRevision}，${member} 还停在 ${revision}。`,

@@ -239,3 +239,9 @@ export function useExampleCalls(): number {
   const run = useRun();
   return usePageState(({ exampleCalls }) => exampleCalls?.get(run)) ?? run.exampleCalls;
 }
+
+/** The virtual time at which the user last cleared the screen; 0 = never. */
+export function useClearedAt(): number {
+  const run = useRun();
+  return usePageState(({ clearedAt }) => clearedAt?.get(run)) ?? 0;
+}

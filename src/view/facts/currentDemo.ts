@@ -1,27 +1,65 @@
 /**
  * Decides what belongs to the demo that the user is showing now, so that older output, cards and marks can go quiet. It counts the
- * user's actions, because a teacher may talk for minutes while virtual time stands still.
+ * user's actions, because a teacher may talk for minutes while virtual time stands still. `clearedAt` is the virtual time at which
+ * the user last cleared the screen.
  */
-import type { Frame } from '../frame/frame.ts';
+import type { Change } from '../frame/changeTypes.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
 
 /** A demo may take this many actions after one of its results, as in a put on the other side of a partition and then a heal. */
 const ACTIONS_PER_DEMO = 2;
 
-/** Whether the user has not acted since the virtual time `at`. */
-export function isLatest(frame: Frame, at: number): boolean {
-  return at >= timeOfAction(frame, 0);
+/** Whether the user has neither acted nor cleared the screen since the virtual time `at`. */
+export function isLatest(frame: Frame, at: number, clearedAt = 0): boolean {
+  return at >= Math.max(timeOfLatest(frame, isAction), timeOfClearing(frame, clearedAt));
 }
 
 /** Whether something that last happened at the virtual time `at` is part of the current demo. */
 export function isCurrent(frame: Frame, at: number): boolean {
-  return at >= timeOfAction(frame, ACTIONS_PER_DEMO);
+  let later = ACTIONS_PER_DEMO;
+  return at >= timeOfLatest(frame, (change) => isAction(change) && later-- === 0);
 }
 
-/** The time of the action that `later` others have followed; 0 if there is none. */
-function timeOfAction({ changeList }: Frame, later: number): number {
-  let remaining = later;
-  const action = changeList.findLast(({ type }) => type === 'action' && remaining-- === 0);
-  // The list keeps only the latest changes. If it has lost some, an action may have been among them.
+/**
+ * Whether the program that has made this call, such as a watch or a lock, has had no news since the user's latest command. A fault
+ * leaves it as it was, because the user may want to see what the fault does to it.
+ */
+export function isOnlyWaiting(frame: Frame, call: CallFrame, clearedAt = 0): boolean {
+  const { watch } = call;
+  if (watch !== undefined && (watch.awaited + watch.unread > 0 || watch.isBroken)) return false;
+  // A write may yet bring news, so it counts only once it has ended.
+  const isOpenWrite = (id: number) =>
+    frame.calls.some((each) => each.id === id && each.state === 'open' && WRITES.includes(each.kind));
+  const commandAt = timeOfLatest(
+    frame,
+    (change) => change.type === 'action' && change.call !== undefined && !isOpenWrite(change.call),
+  );
+  return timeOfNews(frame, call) < Math.max(commandAt, timeOfClearing(frame, clearedAt));
+}
+
+const WRITES: readonly CallFrame['kind'][] = ['put', 'delete', 'txn'];
+
+/** The contenders for one lock share their news. */
+function timeOfNews({ changeList, lockSessions = [] }: Frame, { client, watched, begunAt, answer, partOf }: CallFrame): number {
+  if (watched !== undefined) return Math.max(begunAt, answer?.arrivesAt ?? 0);
+  const rivals = lockSessions.filter(({ name }) => name === partOf?.contender.name);
+  const clients = [client, ...rivals.map((rival) => rival.client)];
+  const isNews = (change: Change) =>
+    change.type === 'action' ? clients.includes(change.client ?? 0) : change.type === 'lock' && rivals.length > 0;
+  return changeList.findLast(isNews)?.at ?? 0;
+}
+
+function isAction({ type }: Change): boolean {
+  return type === 'action';
+}
+
+/** The first time whose events a clearing has left. While the playhead is before the clearing, it has removed nothing. */
+export function timeOfClearing({ time }: Frame, clearedAt = 0): number {
+  return time >= clearedAt && clearedAt > 0 ? clearedAt + 1 : 0;
+}
+
+/** The list keeps only the latest changes. If it has lost some, a match may have been among them. */
+function timeOfLatest({ changeList }: Frame, matches: (change: Change) => boolean): number {
   const [first] = changeList;
-  return action?.at ?? (first !== undefined && first.id > 1 ? first.at : 0);
+  return changeList.findLast(matches)?.at ?? (first !== undefined && first.id > 1 ? first.at : 0);
 }

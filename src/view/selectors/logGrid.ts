@@ -157,8 +157,8 @@ export function logWindow(frame: Frame, window: LogWindow): { readonly first: nu
   return { first: last - columns + 1, last };
 }
 
-/** The grid for a window of columns. */
-export function logGrid(frame: Frame, window: LogWindow): LogGrid {
+/** The grid for a window of columns. @param clearedAt see `isLatest` */
+export function logGrid(frame: Frame, window: LogWindow, clearedAt = 0): LogGrid {
   const { first, last } = logWindow(frame, window);
   const newest = newestIndex(frame);
   const committed: number[] = [];
@@ -178,7 +178,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     leaderMark: leaderMarkOf(frame, member),
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
-    discarded: discardedEntries(frame, member),
+    discarded: discardedEntries(frame, member, clearedAt),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted, settled)),
   });
 

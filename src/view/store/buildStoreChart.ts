@@ -15,7 +15,7 @@ import { drawRequest, type PlacedRequest, type RequestDescription } from './draw
 import { drawWatch, type PlacedWatch, type WatchDescription } from './drawWatch.ts';
 import { type ContenderDescription, lockRoles } from './lockRoles.ts';
 import type { DrawnRequest, RowRange, StoreBar, StoreChartData, StoreWindow } from './storeChart.ts';
-import { describeKey, escapeBytes, rowOfKey } from './storeRows.ts';
+import { describeKey, escapeBytes, rowOfKey, slashPrefix } from './storeRows.ts';
 import { windowStarts } from './storeWindow.ts';
 
 /** Characters. */
@@ -31,12 +31,13 @@ export interface StoreOverlays {
 }
 
 export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOverlays = {}): StoreChartData {
-  const keys = storedKeys(kv);
+  const allKeys = storedKeys(kv);
+  const keys = scatteredKeys(kv, allKeys, window, overlays) ?? allKeys;
   const revision = currentRevision(kv);
   const request = overlays.request && drawRequest(kv, keys, overlays.request);
   const watches = (overlays.watches ?? []).map((watch) => drawWatch(kv, keys, watch));
   const lanes = watches.map(({ lane }) => lane);
-  const roleOf = lockRoles(kv, keys, overlays.contenders ?? []);
+  const roleOf = lockRoles(kv, allKeys, overlays.contenders ?? []);
 
   // Revision 1 is the empty store, and has a column only if there is no other, or a request has read it.
   const reads = [...(request?.drawn.operations ?? []), ...(request?.drawn.compares ?? [])];
@@ -72,10 +73,11 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
     compactRevision: Math.max(0, compactRevision(kv)),
     minRevision,
     rowCount: keys.length,
+    ...(keys !== allKeys && { otherKeys: allKeys.length - keys.length }),
     firstRow,
     rows: keys
       .slice(firstRow, firstRow + window.rows)
-      .map((bytes) => ({ ...describeKey(keys, bytes), bars: versionSpans(kv, bytes, first, last).map(barOf) })),
+      .map((bytes) => ({ ...describeKey(allKeys, bytes), bars: versionSpans(kv, bytes, first, last).map(barOf) })),
     columns: Array.from({ length: last - first + 1 }, (_, i) => ({ revision: first + i })),
     wanted: { rows, revisions },
     request: request?.drawn,
@@ -83,6 +85,24 @@ export function buildStoreChart(kv: Kv, window: StoreWindow, overlays: StoreOver
     watchCount: lanes.length,
     leases: [],
   };
+}
+
+/** The request's own keys, if they fit in the window only without the keys between them, and the user has not scrolled it. */
+function scatteredKeys(kv: Kv, keys: readonly Bytes[], window: StoreWindow, overlays: StoreOverlays): readonly Bytes[] | undefined {
+  if (overlays.request === undefined || window.firstRow !== undefined || window.reveal || window.named?.keys.length)
+    return undefined;
+  const { compares, operations, writeRevision } = drawRequest(kv, keys, overlays.request).drawn;
+  const own = new Set<Bytes>();
+  for (const { range } of [...compares, ...operations])
+    for (const key of keys.slice(range.firstRow, Math.min(range.endRow, range.firstRow + window.rows + 1))) own.add(key);
+  if (writeRevision > 0) visitChanges(kv, writeRevision, writeRevision, ({ key }) => own.add(key));
+  if (own.size === 0 || own.size > window.rows) return undefined;
+  const sorted = [...own].sort();
+  const first = rowOfKey(keys, sorted[0] ?? '');
+  const span = rowOfKey(keys, sorted.at(-1) ?? '') - first + 1;
+  // Each prefix has a heading of nearly a row's height, and so has the button for the keys above.
+  const headings = new Set(keys.slice(first, first + Math.min(span, window.rows)).map(slashPrefix)).size + 1;
+  return span > own.size && span + headings > window.rows && keys.length + headings > window.rows ? sorted : undefined;
 }
 
 function positionsFrom(start: number | undefined, length: number): readonly number[] | undefined {

@@ -34,6 +34,8 @@ export interface StoreChartData {
   readonly minRevision: number;
   /** The number of all rows, including deleted keys that are not compacted yet. */
   readonly rowCount: number;
+  /** The rows are only the request's keys, which lie far apart, and row numbers count only those. This many are left out. */
+  readonly otherKeys?: number;
   /** The row number of `rows[0]`. */
   readonly firstRow: number;
   readonly rows: readonly StoreRow[];

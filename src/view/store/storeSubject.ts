@@ -2,6 +2,7 @@
 
 import { type Bytes, firstWhere } from '../../base/index.ts';
 import { SECOND } from '../../sim/index.ts';
+import { isOnlyWaiting, timeOfClearing } from '../facts/currentDemo.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
@@ -36,20 +37,36 @@ export interface SubjectRequest extends Pick<DrawnRequest, 'call' | 'state'> {
   readonly lock: { readonly command: string; readonly keys: readonly Bytes[] } | undefined;
 }
 
+interface SubjectOptions {
+  /** The latest call is left out if it has neither begun nor ended since this time. */
+  readonly since?: number | undefined;
+  /** Present in free play, where the marks of earlier demos are left out. See `isLatest`. */
+  readonly clearedAt?: number | undefined;
+}
+
 /**
  * @param chosenMember 0 = the default
  * @param selectedCall undefined = the latest; 0 = none
- * @param since the latest call is left out if it has neither begun nor ended since this time
  */
-export function storeSubject(frame: Frame, chosenMember: number, selectedCall: number | undefined, since = 0): StoreSubject {
+export function storeSubject(
+  frame: Frame,
+  chosenMember: number,
+  selectedCall: number | undefined,
+  options: SubjectOptions = {},
+): StoreSubject {
+  const { since = 0, clearedAt } = options;
   const member = frame.members[chosenMember - 1] === undefined ? defaultStoreMember(frame) : chosenMember;
   const isDrawable = (call: number) => frame.members[member - 1]?.former === undefined && isOfCurrentCluster(frame, call);
-  const call = selectedCall ?? callSince(frame, latestCall(frame), since);
+  const call = selectedCall ?? callSince(frame, latestCall(frame), Math.max(since, timeOfClearing(frame, clearedAt)));
   const request =
     call !== 0 && isDrawable(call) && sharesRevisions(frame, call, member)
       ? subjectRequest(frame, call, selectedCall !== undefined)
       : undefined;
-  const watches = watchCalls(frame, request?.lock === undefined ? call : 0).filter(({ id }) => isDrawable(id));
+  const isOld = (id: number) => {
+    const watch = [...frame.calls, ...Object.values(frame.lastCalls ?? {})].find((each) => each?.id === id);
+    return clearedAt !== undefined && id !== call && watch !== undefined && isOnlyWaiting(frame, watch, clearedAt);
+  };
+  const watches = watchCalls(frame, request?.lock === undefined ? call : 0).filter(({ id }) => isDrawable(id) && !isOld(id));
   return {
     member,
     request,

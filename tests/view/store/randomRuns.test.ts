@@ -149,7 +149,9 @@ function checkRun(seed: number, seen: Set<string>): void {
 
         const part = chart({ time, member, call, rows: 2, columns: 3 });
         const isInWindow = (from: number, to: number) => part.columns.some(({ revision }) => from <= revision && revision < to);
-        const rows = whole.rows.slice(part.firstRow, part.firstRow + 2);
+        // Keys that lie far apart are shown without those between them.
+        const own = whole.rows.filter(({ bytes }) => part.rows.some((row) => row.bytes === bytes));
+        const rows = part.otherKeys ? own : whole.rows.slice(part.firstRow, part.firstRow + 2);
         expect(part.rows, context).toEqual(
           rows.map((row) => ({ ...row, bars: row.bars.filter(({ from, to }) => isInWindow(from, to)) })),
         );

@@ -187,3 +187,21 @@ it('draws no response of a member whose revisions have diverged from those of th
   ask(get('a'), { member: 2 });
   expect([1, 2].map((member) => chart({ member }).request?.state)).toEqual([undefined, 'ok']);
 });
+
+it('leaves out the keys between those of a txn, unless all fit or the user has scrolled', () => {
+  const kv = createKv();
+  const write = beginWrite(kv);
+  for (const key of 'abcdefghijkl') writePut(write, put(key, '1'));
+  endWrite(write);
+  const txn: TxnRequest = { type: 'txn', compare: [], success: [get('b'), get('k')], failure: [] };
+  const header = { clusterId: toId64(1), memberId: toId64(1), revision: 2, raftTerm: 1 };
+  const response = { type: 'txn', header, succeeded: true, responses: [] } as const;
+  const request = { call: 1, text: 'txn', state: 'ok', request: txn, response } as const;
+  const shown = (window: object) => {
+    const { rows, otherKeys } = buildStoreChart(kv, { rows: 6, columns: 6, ...window }, { request });
+    return [rows.map(({ key }) => key).join(''), otherKeys];
+  };
+  expect(shown({})).toEqual(['bk', 10]);
+  expect(shown({ firstRow: 0 })).toEqual(['abcdef', undefined]);
+  expect(shown({ rows: 14 })).toEqual(['abcdefghijkl', undefined]);
+});

@@ -42,6 +42,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
   'views/console': 'command line, etcdctl, CLI, prompt, 命令行',
   'views/store': 'data, database, 数据, 数据库',
   'views/inspector': 'why, explain, details, 为什么, 解释, 详情',
+  'view/clearScreen': 'clear, cls, clean, tidy, 清空屏幕, 清除, 清理',
   'playback/play': 'play, pause, stop, continue, 播放, 暂停, 继续',
   'playback/again': 'replay, repeat, watch again, 重放, 回放, 重播',
   'playback/step': 'forward, next, 前进, 下一步',

@@ -21,6 +21,7 @@ import { distinctNames } from '../../session/branches/branchNames.ts';
 import { describeSettings } from '../../session/comparison/describeSettings.ts';
 import { openRecentRun, resetCluster } from '../../session/replaceRun.ts';
 import { openUserFiles } from '../files/openUserFiles.ts';
+import { clearScreen } from './clearScreen.ts';
 import { type CommandGroup, type PageCommand, type PageCommandContext, revealingNothing } from './command.ts';
 
 const THEMES = ['light', 'dark', 'black', 'system'] as const;
@@ -190,6 +191,13 @@ const view: CommandGroup = (context) => {
   const { showsProgress } = app.pageState.getState();
   const shown = app.arrangement.getState();
   return [
+    {
+      id: 'clearScreen',
+      reveals: 'nothing',
+      text: messages.commands.clearScreen,
+      note: messages.commands.clearScreenNote,
+      run: () => clearScreen(app),
+    },
     {
       id: 'messageLabels',
       text: messages.commands.messageLabels,

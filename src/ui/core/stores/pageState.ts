@@ -23,6 +23,8 @@ export interface PromptHandle {
   activateIdle(member?: number): number;
   /** Runs a line in that idle session as if typed. @param onFailed gets the last line on stderr if it fails */
   submit(line: string, onFailed?: (error: string) => void): void;
+  /** Does `clear` in every console. Their programs run on. */
+  clearAll(): void;
   /** Writes a line into the prompt of an idle session, preferably this one. See `fillPrompt`. */
   readonly fill?: (line: string, client?: number) => void;
   /** Connects the active session to this member and opens the console. Undefined if the console cannot. */
@@ -53,8 +55,10 @@ export interface PageState {
   /** The subject of the tutorial's row that was opened last. */
   readonly tutorialSubject: { readonly row: number; readonly subject: Subject | undefined } | undefined;
   readonly exampleCalls?: ExampleCallsByRun;
+  /** The virtual time at which the user last cleared the screen. Weak, so that it keeps no replaced run alive. */
+  readonly clearedAt?: WeakMap<Run, number>;
   /** The phase that the user chose last. */
-  readonly phaseVisit?: PhaseVisit & { readonly run: WeakRef<Run> };
+  readonly phaseVisit?: (PhaseVisit & { readonly run: WeakRef<Run> }) | undefined;
   /** The steps to recover a cluster are shown. */
   readonly showsRecovery: boolean;
   /** The log marks the leader's nextIndex and matchIndex for each follower. */

@@ -15,6 +15,9 @@ export function usePromptHandle(store: ConsoleStore, focusInput: (() => void) | 
     const isSplit = () => arrangement.getState().isConsoleOpen && store.getState().panes.length > 1;
     const commands = {
       focus: () => focusInput?.(),
+      clearAll: () => {
+        for (const { client } of store.getState().tabs) store.getState().shell(client)?.clear();
+      },
       activateIdle: (member?: number) => {
         const client = store.getState().activateIdle(member);
         return store.getState().tabs.find((each) => each.client === client)?.member ?? 1;

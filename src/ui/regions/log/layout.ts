@@ -68,6 +68,8 @@ interface LogRequest {
   readonly windowOf: (columns: number) => IndexRange;
   /** 'exact' shows `range` and nothing else; 'texts' widens every column. */
   readonly mode?: 'auto' | 'exact' | 'texts';
+  /** Entries that were discarded until this time get no room. */
+  readonly clearedAt?: number;
   /** Whether a recent no-op gets room for its name. */
   readonly namesNoop?: boolean;
   /** Whether an entry that the headline names shows its command even if no client wrote it. */
@@ -134,7 +136,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const term = highestTerm(frame);
   const commitWidth = hasCommitColumn ? commitColumnWidth(frame, font) : 0;
   const cellsAt = box.label * font + commitWidth;
-  const discarded = hasDiscarded ? discardedColumn(frame, messages, font, term) : undefined;
+  const discarded = hasDiscarded ? discardedColumn(frame, messages, font, term, request.clearedAt) : undefined;
   const room = box.width - cellsAt - (discarded?.width ?? 0);
   const folds = startUp > 0 ? [{ first: 1, last: startUp }, ...runs] : runs;
   const foldAt = (index: number) => folds.find((fold) => covers(fold, { first: index, last: index }));
@@ -212,8 +214,8 @@ function commitColumnWidth({ highestCommitIndex }: Frame, font: number): number 
   return (COMMIT_COLUMN + Math.max(0, String(highestCommitIndex).length - 3) * CHAR) * font;
 }
 
-function discardedColumn(frame: Frame, messages: Messages, font: number, term: number): DiscardedColumn | undefined {
-  const all = frame.members.flatMap((member) => discardedEntries(frame, member) ?? []);
+function discardedColumn(frame: Frame, messages: Messages, font: number, term: number, clearedAt = 0): DiscardedColumn | undefined {
+  const all = frame.members.flatMap((member) => discardedEntries(frame, member, clearedAt) ?? []);
   if (all.length === 0) return undefined;
   const chars = Math.max(MIN_CHARS, ...all.map(({ entry }) => columnCount(cellText(messages, entry, FAIR_CHARS))));
   const extra = DISCARDED_MARGIN + (all.some(({ count }) => count > 1) ? DISCARDED_COUNT : 0);

@@ -18,7 +18,7 @@ import {
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useArrangement, useHasChallenge, useRun } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useClearedAt, useHasChallenge, useRun } from '../../core/hooks.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { lengthAt } from '../../core/theme/cssTokens.ts';
 import { useNamed } from '../../core/useMention.ts';
@@ -85,6 +85,7 @@ export function useLogLayout(
   const drawn = useDrawn();
   const { outcomes } = useDisclosure();
   const { exampleCalls } = useRun();
+  const clearedAt = useClearedAt();
   const namedEntries = useNamed('entry');
   // A new selector would lay out the same frame again in the render that its result causes.
   const select = useCallback(
@@ -114,18 +115,20 @@ export function useLogLayout(
         runs: foldsRuns ? internalRuns(frame, startUp, [selectedIndex, ...named, ...headlineIndexes(frame)]) : [],
         hasCommitColumn: isFreePlay || drawn.notes === true || frame.members.some(({ health }) => health !== 'up'),
         hasDiscarded: isFreePlay,
+        clearedAt,
         namesNoop: drawn.internalEntries === true,
         // A lesson draws no entry that it has not introduced.
         namesAnyKind: drawn.internalEntries === true || !(isLesson || isGuided),
         namesInternal: drawn.internalEntries === true && !drawn.notes,
         hasNotes: drawn.notes === true,
       });
-      const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }), drawn, outcomes);
+      const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }, clearedAt), drawn, outcomes);
       const hidesRelevant = !covers(layout, { ...range, first: Math.max(folded, range.first) });
       return { layout, grid, scale, end: range.last, folded, hidesRelevant, runs: termRuns(frame, MAX_TERM_RUNS) };
     },
     [
       size,
+      clearedAt,
       phone,
       exact,
       scroll,

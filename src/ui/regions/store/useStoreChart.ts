@@ -13,7 +13,7 @@ import {
   withTraceFacts,
 } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useArrangement, usePageState, useRun, useRunState, useSelection } from '../../core/hooks.ts';
+import { useArrangement, useClearedAt, usePageState, useRun, useRunState, useSelection } from '../../core/hooks.ts';
 import { markedItemOf, type Selectable, type Selection } from '../../core/stores/selection.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 
@@ -26,6 +26,10 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
   const member = useArrangement((shown) => shown.storeMember);
   const selected = useSelection(drawnItemOf, shallow);
   const since = usePageState((page) => page.lessonView?.requestsFrom);
+  const clearedAt = useClearedAt();
+  // A stop may speak of any watch.
+  const hasStops = useRunState(({ annotations }) => annotations.marks.length > 0);
+  const options = useMemo(() => ({ since, clearedAt: hasStops ? undefined : clearedAt }), [since, hasStops, clearedAt]);
   const { outcomes, predictions } = useDisclosure();
   // Changes when a resumed run has been backfilled.
   const replayCheck = useRunState((state) => state.replayCheck);
@@ -34,7 +38,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     (nowMs: number) => {
       const frame = run.frame();
       if (run.state().playing && frame.faults.workload !== undefined) return `${Math.floor(nowMs / WORKLOAD_INTERVAL_MS)}`;
-      const subject = storeSubject(frame, member, callOf(frame, selected), since);
+      const subject = storeSubject(frame, member, callOf(frame, selected), options);
       const stores = frame.members.map(({ health, since, appliedIndex }) => [health, since, appliedIndex]);
       // The frame does not record lease renewals, the arrival of watch events, or the workload's responses.
       const dependsOnTime = hasLeases.current || subject.watches.length > 0 || subject.request?.state === 'waiting';
@@ -46,12 +50,12 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
         dependsOnTime && frame.time,
       ]);
     },
-    [run, member, selected, since],
+    [run, member, selected, options],
   );
 
   async function query(_: unknown, time: number): Promise<StoreChartData> {
     const frame = run.frame();
-    const subject = storeSubject(frame, member, callOf(frame, selected), since);
+    const subject = storeSubject(frame, member, callOf(frame, selected), options);
     const revision = selected?.type === 'entry' ? revisionOfEntry(frame, selected.term, selected.index) : 0;
     const reveal = window.reveal ?? (revision > 0 ? { revision } : undefined);
     // Following the workload's newest change would scroll the rows several times a second.
@@ -61,7 +65,7 @@ export function useStoreChart(window: StoreWindow): StoreChartData | undefined {
     hasLeases.current = chart.leases.length > 0;
     return withTraceFacts(frame, chart);
   }
-  const data = useHistoryQuery(JSON.stringify([member, window, selected, since, replayCheck]), query, frameKey);
+  const data = useHistoryQuery(JSON.stringify([member, window, selected, options, replayCheck]), query, frameKey);
   // Filtered here, because a query's result would arrive some frames after the question.
   return useMemo(() => {
     const known = data && !outcomes ? withoutOutcomes(run.frame(), data) : data;

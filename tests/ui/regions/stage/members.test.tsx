@@ -174,13 +174,20 @@ it.each([
   expect([2.5, 3.5, 4.5, 5.5].map(resultAt)).toEqual([...results, results[2]]);
 });
 
-it('shows a finished request for four seconds, or until the last stop', () => {
-  const run = open(3, [[2_000, put(1, 1, 'a', '1')]], 9_000);
+it('shows a finished request until the next action, or until the last stop', () => {
+  const run = open(
+    3,
+    [
+      [2_000, put(1, 1, 'a', '1')],
+      [7_000, { type: 'crash', member: 2 }],
+    ],
+    9_000,
+  );
   const finishedAt = (seconds: number) => {
     run.seek(seconds * SECOND);
     return cardViews(run).map(({ isFinished }) => isFinished);
   };
-  expect([2.005, 2.9, 5.9, 6.2].map(finishedAt)).toEqual([[false], [false], [true], []]);
+  expect([2.005, 2.9, 6.9, 7.1].map(finishedAt)).toEqual([[false], [false], [true], []]);
   run.setAnnotations({
     ...run.state().annotations,
     marks: [{ type: 'caption', at: 8 * SECOND, text: { en: 'It was put.', zh: '已写入。' } }],

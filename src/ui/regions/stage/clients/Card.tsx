@@ -52,6 +52,7 @@ export function Card({ card }: { readonly card: ClientCard }) {
       data-mentioned={isMarked}
       data-state={view.state}
       data-has-fault={view.fault && true}
+      data-quiet={view.isQuiet || undefined}
       data-late={view.isLate || undefined}
       data-event={view.arrival && true}
       data-hue={view.arrival && termHue(view.arrival.term)}

@@ -72,6 +72,8 @@ export function cardRows(view: ClientView, width: number, { wraps, rows }: CardF
   ]);
   if (view.others !== undefined) bars.push(fillRow({ kind: 'heading' }, [view.others.text], width, font));
   if (view.state === 'idle') return [...title, ...note, ...bars];
+  if (view.isQuiet)
+    return [fillRow({ kind: 'request', tag }, [...requestForms(request), request.split(' ', 2).join(' ')], width, font), ...bars];
   const result = view.result === fault ? [] : rowsOf({ kind: 'result' }, [view.result]);
   if (rows === 3) return [...title, ...rowsOf({ kind: 'request' }, requestForms(request)), ...result, ...note, ...bars];
   const command =

@@ -153,7 +153,7 @@ function largestCard(
   // A larger form may be astray or behind a wall only if the smallest one is.
   const limit = [FLAWS.astray, FLAWS.behindWall].find((flaw) => flaw > leastFlaw) ?? Number.POSITIVE_INFINITY;
   let best: PlacedCard | undefined;
-  for (const form of FORMS) {
+  for (const form of FORMS.filter(({ isSmall, wraps }) => !view.isQuiet || (isSmall && !wraps))) {
     // A whole card inside the ring is better than a shortened one outside it.
     if (best !== undefined && (best.flaw === FLAWS.none || !form.wraps)) break;
     const font = form.isSmall ? small : layout;

@@ -4,8 +4,11 @@ import {
   type CallFrame,
   type CommandResult,
   clientCalls,
+  endOfCommand,
   type Frame,
   formatCallFrame,
+  isLatest,
+  isOnlyWaiting,
   isWorkloadCall,
   type LeaseCountdown,
   leaseCountdownsOf,
@@ -21,7 +24,7 @@ import { describeCallState } from '../../../core/format/describeCall.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
 import { type LeaseBar, leaseBars } from './leaseBars.ts';
 import { latestEndpoint, namedClientsAt } from './namedClients.ts';
-import { describeWatchEvent, type EventArrival, isFailureShown, orNewerWatch, tokenForms } from './watchViews.ts';
+import { describeWatchEvent, type EventArrival, orNewerWatch, tokenForms } from './watchViews.ts';
 
 /** The latest request, response or watch event on a client's line. Times are virtual µs. */
 export interface Transit {
@@ -56,6 +59,8 @@ export interface ClientView {
   readonly isDisconnected?: boolean;
   /** Its request ended a while ago, and no stop may speak of it, so the card gives way to anything else. */
   readonly isFinished?: boolean;
+  /** Its program or lease is of an earlier demo and only waits, so it has the shortest card. */
+  readonly isQuiet?: boolean;
   readonly transit?: Transit | undefined;
   /** It is an open watch, whose line should have room for a token's words. */
   readonly hasTokens?: boolean;
@@ -65,9 +70,6 @@ export interface ClientView {
   readonly count?: number;
   readonly others?: { readonly text: string; readonly total: string };
 }
-
-/** How long the card of a finished request stays, virtual µs. */
-const CARD_TIME = 4_000_000;
 
 /** How long the arrival of a response or an event stays marked, virtual µs. */
 const MARK_TIME = 1_000_000;
@@ -79,6 +81,8 @@ interface ViewOptions {
   readonly run: Run;
   /** The calls up to this one get no card once they have ended. */
   readonly exampleCalls?: number;
+  /** See `isLatest`. */
+  readonly clearedAt?: number;
   readonly messages: Messages;
   readonly disclosure: Disclosure;
   readonly drawn: Drawn;
@@ -107,7 +111,9 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
   ];
   const withLeases = clients.map((view) => {
     const own = leases.filter((lease) => ownerOf(lease) === view);
-    const bars = own.length > 0 && { isFinished: false, leases: barsOf(own, own.length > 1) };
+    // A quiet program renews its lease, so there is nothing to watch.
+    const bars = own.length > 0 &&
+      (!view.isQuiet || view.state === 'idle') && { isFinished: false, leases: barsOf(own, own.length > 1) };
     const needsName = frame.clusterFacts.clients.length > 1 && /^(?:lock|elect|watch) /.test(view.request);
     return { ...view, ...bars, isNamed: view.isNamed || needsName };
   });
@@ -117,7 +123,7 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
 
 /** Each client that is named, or has a fault, a lease or an open command; and at each member the latest of the others. */
 function singleClients(frame: Frame, options: ViewOptions, leases: readonly LeaseCountdown[]): readonly ClientView[] {
-  const { run, messages, watchers = [], exampleCalls = run.exampleCalls } = options;
+  const { run, messages, watchers = [], clearedAt, exampleCalls = run.exampleCalls } = options;
   const { pausedClients, isolatedClients } = frame.faults;
   const named = new Set([
     ...namedClientsAt(run, frame.time).map(({ client }) => client),
@@ -131,20 +137,22 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
   const connected = members.flatMap((member) => {
     // A stop may speak of a named client's latest request.
     const calls = callsAt(member).map((call) => (named.has(call.client) ? call : orNewerWatch(frame, call)));
-    const lasts = (call: CallFrame) =>
-      named.has(call.client) ||
-      !hasEnded(frame, call) ||
-      isFailureShown(frame, call) ||
-      leases.some(({ client }) => client === call.client);
+    const hasLease = (call: CallFrame) => leases.some(({ client }) => client === call.client);
     const latest = calls.find(({ client }) => !named.has(client));
-    return calls
-      .filter((call) => lasts(call) || (call === latest && !(isPastStops && frame.time >= call.endedAt + CARD_TIME)))
-      .map((call) => ({
-        ...callView(frame, call, options),
-        member,
-        ordinal: call.client,
-        isFinished: isPastStops && !lasts(call) && frame.time >= call.endedAt + MARK_TIME,
-      }));
+    return calls.flatMap((call): ClientView | [] => {
+      const endedAt = endOfCommand(frame, call);
+      const view = { ...callView(frame, call, options), member, ordinal: call.client };
+      const isQuiet = isPastStops && !named.has(call.client) && isOnlyWaiting(frame, call, clearedAt);
+      if (endedAt === undefined || named.has(call.client))
+        return { ...view, isFinished: false, isQuiet: isQuiet && isProgram(call) };
+      const isOld = isPastStops && !isLatest(frame, endedAt, clearedAt);
+      // A keep-alive's calls end one by one, and a lease outlasts the request that granted it.
+      if (hasLease(call)) return { ...view, isFinished: false, ...(isOld && !isRenewal(frame, call) && IDLE_LEASE), isQuiet };
+      // A program fails while nobody waits for it.
+      const hasFailed = isProgram(call) && view.state === 'error';
+      if (isOld || (call !== latest && !hasFailed)) return [];
+      return { ...view, isFinished: isPastStops && !hasFailed && frame.time >= endedAt + MARK_TIME };
+    });
   });
   // Before its first request, or while its request reaches no member.
   const unconnected = [...named]
@@ -168,11 +176,12 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
   }));
 }
 
-/** A lock outlasts its calls, until its client releases it. */
-function hasEnded(frame: Frame, { id, state }: CallFrame): boolean {
-  if (state === 'open') return false;
-  const result = resultOf(frame, id);
-  return result?.type !== 'lock' || (result.status.state === 'left' && result.status.departure.cause === 'released');
+function isProgram({ watched, command, partOf }: CallFrame): boolean {
+  return (watched ?? command ?? partOf) !== undefined;
+}
+
+function isRenewal(frame: Frame, { id }: CallFrame): boolean {
+  return resultOf(frame, id)?.type === 'leaseRenewed';
 }
 
 export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {
@@ -191,6 +200,9 @@ export function describeRequest(call: CallFrame): string {
 }
 
 const IDLE: ClientView = { member: 0, ordinal: 0, name: '', id: 0, state: 'idle', request: '', result: '' };
+
+/** The card of a client that has only a lease left. */
+const IDLE_LEASE = { id: 0, state: 'idle', note: undefined, transit: undefined } as const;
 
 function callView(frame: Frame, call: CallFrame, options: ViewOptions): ClientView {
   const { run, messages, disclosure, drawn, isPlaying } = options;

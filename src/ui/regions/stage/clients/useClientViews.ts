@@ -4,7 +4,7 @@ import { deepEqual } from '../../../../base/index.ts';
 import type { Frame } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useExampleCalls, useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
+import { useClearedAt, useExampleCalls, useRun, useRunState, useTimedFrame } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type ClientView, clientViews } from './clientViews.ts';
 
@@ -19,6 +19,7 @@ export function useClientViews<Selected>(
   const options = {
     run: useRun(),
     exampleCalls: useExampleCalls(),
+    clearedAt: useClearedAt(),
     messages: useMessages(),
     disclosure: useDisclosure(),
     drawn: useDrawn(),

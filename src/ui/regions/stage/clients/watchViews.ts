@@ -1,6 +1,6 @@
-/** Derives the watch's parts of a client card: the text of the latest event, the event token, and the failure. */
+/** Derives the watch's parts of a client card: the text of the latest event, and the event token. */
 import type { Messages } from '../../../../i18n/index.ts';
-import { type CallFrame, type Frame, resultOf, type WatchResult } from '../../../../view/index.ts';
+import type { CallFrame, Frame, WatchResult } from '../../../../view/index.ts';
 
 /** Events have just arrived. Their token rests on the line, and the card has their colour. */
 export interface EventArrival {
@@ -29,13 +29,4 @@ export function orNewerWatch({ calls }: Frame, call: CallFrame): CallFrame {
   const isNewer = ({ client, member, watch, state, answer }: CallFrame) =>
     client === call.client && member === call.member && watch && state === 'open' && answer && answer.sentAt >= call.begunAt;
   return calls.find(isNewer) ?? call;
-}
-
-/** A watch fails while nobody waits for it, so its card stays until the user's next action. */
-export function isFailureShown(frame: Frame, { id, watched, state, endedAt }: CallFrame): boolean {
-  if (watched === undefined || state === 'open') return false;
-  if (state !== 'error' && resultOf(frame, id)?.type !== 'watchCompacted') return false;
-  // The list keeps only the latest changes. If it has lost those since the failure, an action may have been among them.
-  const change = frame.changeList.findLast(({ type }) => type === 'action') ?? frame.changeList[0];
-  return change === undefined || change.at <= endedAt;
 }

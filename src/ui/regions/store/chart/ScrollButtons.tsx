@@ -30,6 +30,7 @@ export function ScrollButtons({ data, columns: { first, end, keyWidth }, onStep 
     <div className={styles.scrollButtons}>
       {above > 0 && button(`↑ ${messages.keysAbove(above)}`, messages.keysAbove(above), -1, 0, { className: styles.above })}
       {below > 0 && button(`↓ ${messages.keysBelow(below)}`, messages.keysBelow(below), 1, 0)}
+      {data.otherKeys && button(messages.otherKeys(data.otherKeys), messages.otherKeys(data.otherKeys), 0, 0)}
       <i />
       {first > data.minRevision &&
         button('←', messages.earlier, 0, -1, {

@@ -81,7 +81,8 @@ interface ChartBands {
 
 /** Room for seven revisions and for the keys. A lesson's stop is larger while it has fewer revisions, or leaves out the details. */
 export function chartScaling({ storeDetails, prompt }: Drawn, data: Partial<StoreChartData> = {}): ChartScaling {
-  const { revision = 1, rowCount = 0, watches = [], request } = data;
+  const { revision = 1, watches = [], request } = data;
+  const rowCount = (data.rowCount ?? 0) + (data.otherKeys ?? 0);
   // A compare has a line of its own.
   const requestHeight = REQUEST_HEIGHT * (request?.compares.length ? 2 : 1);
   const rowsHeight = Math.max(Math.min(rowCount, MAX_TWO_LINE_KEYS) * ROW_HEIGHT.min, rowCount * ONE_LINE_HEIGHT.min);
