@@ -18,7 +18,7 @@ import {
   watchResponseKind,
   watchResultAt,
 } from '../../../../view/index.ts';
-import { type Run, stopsOf } from '../../../../workers/index.ts';
+import { type Run, SECOND, stopsOf } from '../../../../workers/index.ts';
 import type { Disclosure } from '../../../core/arrangement/disclose.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
@@ -148,8 +148,8 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
       const isOld = isPastStops && !isLatest(frame, endedAt, clearedAt);
       // A keep-alive's calls end one by one, and a lease outlasts the request that granted it.
       if (hasLease(call)) return { ...view, isFinished: false, ...(isOld && !isRenewal(frame, call) && IDLE_LEASE), isQuiet };
-      // A program fails while nobody waits for it.
-      const hasFailed = isProgram(call) && view.state === 'error';
+      // The card of a failure shows where the request went, so it gives way to nothing.
+      const hasFailed = isPastStops && (view.state === 'error' || view.state === 'timeout');
       if (isOld || (call !== latest && !hasFailed)) return [];
       return { ...view, isFinished: isPastStops && !hasFailed && frame.time >= endedAt + MARK_TIME };
     });
@@ -180,8 +180,10 @@ function isProgram({ watched, command, partOf }: CallFrame): boolean {
   return (watched ?? command ?? partOf) !== undefined;
 }
 
-function isRenewal(frame: Frame, { id }: CallFrame): boolean {
-  return resultOf(frame, id)?.type === 'leaseRenewed';
+/** A keep-alive renews after a third of the TTL, so after half of it the program has ended or is stuck. */
+function isRenewal(frame: Frame, { id, endedAt }: CallFrame): boolean {
+  const result = resultOf(frame, id);
+  return result?.type === 'leaseRenewed' && frame.time - endedAt < (result.ttl * SECOND) / 2;
 }
 
 export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {
