@@ -10,6 +10,7 @@ import {
   reachesQuorum,
   type WithClaims,
 } from './availability/index.ts';
+import { islandOf } from './facts/islands.ts';
 import { activeLeaders } from './facts/leader.ts';
 import type { Frame, Island, MemberFrame } from './frame/frame.ts';
 
@@ -55,6 +56,6 @@ export function endpointAbility(frame: Frame, member: MemberFrame): IslandAbilit
   // A put that gets no response may still commit.
   if (serves === 'no' && canAnyCommit(model, withContacts(model, [member])) === 'no') return 'none';
   if (serves !== 'yes') return 'uncertain';
-  const island = frame.islands.find(({ members }) => members.includes(member.ordinal));
+  const island = islandOf(frame, member.ordinal);
   return groupLabelOf(frame, island ?? { members: frame.members.map(({ ordinal }) => ordinal) }).ability;
 }

@@ -54,10 +54,10 @@ export { type Now, nowOf } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
 export { isCurrent, isLatest, isOnlyWaiting } from './facts/currentDemo.ts';
-export { type ElectionObstacle, electionObstacleOf, quorumObstacleOf } from './facts/electionObstacle.ts';
-export { committedTerm, fateAt, fateOf } from './facts/fate.ts';
+export { type ElectionObstacle, electionObstacleOf } from './facts/electionObstacle.ts';
+export { committedTerm, fateOf, isReplaced } from './facts/fate.ts';
 export {
-  activeLeaders,
+  actsAsLeader,
   expiringTimers,
   firstTimer,
   highestTermLeader,
@@ -67,7 +67,7 @@ export {
 } from './facts/leader.ts';
 export { type Obstacle, type UnreachableVoters, unreachableVoters } from './facts/memberObstacle.ts';
 export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './facts/requestState.ts';
-export { type MemberShortage, memberShortageOf, voterShortageOf } from './facts/shortage.ts';
+export type { MemberShortage } from './facts/shortage.ts';
 export { voteTallyOf } from './facts/tallies.ts';
 export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries.ts';
 export { cutsOn } from './fold/faults/links.ts';
@@ -129,12 +129,13 @@ export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
 export type { NetworkEffect } from './frame/networkTypes.ts';
-export { hasQuorum, type QuorumTally, type VoterCount } from './frame/quorum.ts';
+export { hasQuorum, type QuorumTally } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { stopLabelOf } from './frame/stopLabel.ts';
 export { tablesOn } from './frame/tablesAt.ts';
 export * from './frame/timeline.ts';
 export { lateAfter } from './frame/timing.ts';
+export { typedCommandOf } from './frame/typedCommand.ts';
 export { type UnplacedMembers, unplacedMembersOf } from './frame/unplacedMembers.ts';
 export { hasBusyClients, meanLatency, workloadSamples } from './frame/workload.ts';
 export { frameAfter, isDrawnAtOnce } from './frameAfter.ts';
@@ -157,7 +158,7 @@ export {
   startUpEnd,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
-export type { EntryTally, PhaseRowData, RowPhase } from './phases/phaseRow.ts';
+export type { PhaseRowData, RowPhase } from './phases/phaseRow.ts';
 export { type PhaseTimes, phaseTimesOf } from './phases/phaseTimes.ts';
 export { explainVisit, type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {

@@ -3,6 +3,7 @@
 import { clamp } from '../base/index.ts';
 import { phaseRowOf } from './choosePhaseRow.ts';
 import { type Explanation, explain } from './explainHeadline.ts';
+import { leadersAmong } from './facts/leader.ts';
 import { activeFaultsOf } from './fold/faults/table.ts';
 import { memoize } from './frame/discreteState.ts';
 import type { Frame } from './frame/frame.ts';
@@ -28,7 +29,7 @@ export function largeLineOf({ frame, fold }: FrameBuilder, discrete: Frame, read
   const { isRoutine, ...statement } = statementOf(discrete, reader);
   const { time, flights, calls, members } = frame;
   const running = members.filter(({ health }) => health === 'up');
-  const leaderCount = running.filter(({ role }) => role === 'leader').length;
+  const leaderCount = leadersAmong(members).length;
   const hasLeader = leaderCount > 0;
   const awaitsSync = !isRoutine && running.some((member) => isSyncingBriefly(frame, member));
   // The frame does not say when an old leader checks its quorum, or when an fsync ends.

@@ -2,8 +2,8 @@
 
 import { namedIndexes } from './explain/namedIndexes.ts';
 import { explain } from './explainHeadline.ts';
-import { committedTerm } from './facts/fate.ts';
-import { highestTermLeader } from './facts/leader.ts';
+import { committedEntry, committedTerm } from './facts/fate.ts';
+import { actsAsLeader, highestTermLeader } from './facts/leader.ts';
 import { memoize } from './frame/discreteState.ts';
 import { entryText, entryTextOn, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
@@ -40,7 +40,7 @@ function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
   const last = Math.max(1, newestIndex(frame), frame.highestCommitIndex);
   const unsettled = Math.min(last, frame.highestCommitIndex + 1, agreedUpTo(frame) + 1);
   for (let index = Math.max(1, frame.highestCommitIndex - LOOKBACK); index < unsettled; index++) {
-    const text = entryText(frame.texts, committedTerm(frame, index), index);
+    const text = committedEntry(frame, index);
     if (text !== undefined && (text.call > 0 ? text.call > exampleCalls : CLIENT_KINDS.includes(text.kind)))
       return { first: index, last };
   }
@@ -82,7 +82,7 @@ export function startUpEnd(frame: Frame): number {
   const published = new Set<string>();
   while (published.size <= added) {
     if (end >= frame.highestCommitIndex) return 0;
-    const entry = entryText(frame.texts, committedTerm(frame, end + 1), end + 1);
+    const entry = committedEntry(frame, end + 1);
     if (entry === undefined || entry.call > 0) break;
     if (entry.kind === 'conf' && entry.term === 1) added++;
     else if (isPublication(entry)) published.add(entry.value);
@@ -144,7 +144,7 @@ export function needsRepair(frame: Frame): boolean {
 /** The leader whose progress the log marks: the selected member if it leads, or else the leader of the highest term. */
 export function markedLeader(frame: Frame, selected: number): MemberFrame | undefined {
   const member = frame.members[selected - 1];
-  return member?.health === 'up' && member.role === 'leader' ? member : highestTermLeader(frame);
+  return actsAsLeader(member) ? member : highestTermLeader(frame);
 }
 
 /** Ordinal of the follower whose repair has the latest step; 0 = none is under repair. */

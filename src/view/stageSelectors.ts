@@ -7,7 +7,7 @@ import { fateOn } from './facts/fate.ts';
 import { highestTermLeader } from './facts/leader.ts';
 import { entryText, entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from './frame/frame.ts';
-import { logEnd, logTerm } from './frame/lookup.ts';
+import { hasNewerLog, logEnd, logTerm } from './frame/lookup.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
@@ -123,18 +123,10 @@ const LOOK_BACK = 4_000;
  * there is no put and the initial store is empty.
  */
 export function followedKey(frame: Frame): string | undefined {
-  let first: MemberFrame | undefined;
-  let rank: readonly [number, number] = [-1, -1];
-  for (const member of frame.members) {
-    const end = logEnd(member.log);
-    const term = logTerm(member.log, end);
-    if (term > rank[0] || (term === rank[0] && end > rank[1])) {
-      first = member;
-      rank = [term, end];
-    }
-  }
+  const first = frame.members.find((member) => !frame.members.some((other) => hasNewerLog(other, member)));
   if (first === undefined) return undefined;
-  for (let index = rank[1]; index >= Math.max(1, rank[1] - LOOK_BACK); index--) {
+  const end = logEnd(first.log);
+  for (let index = end; index >= Math.max(1, end - LOOK_BACK); index--) {
     const text = entryText(frame.texts, logTerm(first.log, index), index);
     if (text?.kind !== 'put') continue;
     // A workload changes keys too fast to follow.
@@ -266,10 +258,4 @@ function whyNotPromotable(member: MemberFrame, leader: MemberFrame | undefined):
   if (member.health !== 'up') return { type: 'notRunning', name: member.name };
   const match = leader.progress[member.ordinal - 1]?.match ?? 0;
   return match < PROMOTION_THRESHOLD * logEnd(leader.log) ? { type: 'behind', name: member.name } : undefined;
-}
-
-/** Whether the member with this ordinal is running and considers itself leader. */
-export function isLeaderNow(frame: Frame, member: number): boolean {
-  const { role, health } = frame.members[member - 1] ?? { role: 'follower', health: 'stopped' };
-  return role === 'leader' && health === 'up';
 }

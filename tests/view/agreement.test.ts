@@ -8,8 +8,16 @@ import { drawPlan, momentsOf } from '../../src/cli/sim/claims/moments.ts';
 import { diagnoseHint } from '../../src/console/index.ts';
 import { faultContextOf } from '../../src/ui/core/run/faultCommand.ts';
 import { actionBarItems } from '../../src/ui/regions/headline/actionBarItems.ts';
-import { entryStatus } from '../../src/ui/regions/panels/inspector/entry/entryStatus.ts';
-import { betterEndpoint, type CallFrame, entryText, explain, type Frame, logEnd, logGrid } from '../../src/view/index.ts';
+import {
+  betterEndpoint,
+  type CallFrame,
+  entryStatus,
+  entryText,
+  explain,
+  type Frame,
+  logEnd,
+  logGrid,
+} from '../../src/view/index.ts';
 import { seedsOf } from '../scale.ts';
 
 /** The last cells of each member's log. Where several clusters have an entry at one position, the inspector shows the latest's. */

@@ -1,6 +1,7 @@
 /** Adds facts from the frame to a hint: why a request failed, the outcome of a write, who leads, whether a key exists now. */
 import { memberName, quoteGo, utf8Decode } from '../../base/index.ts';
 import {
+  actsAsLeader,
   type CallFrame,
   diagnoseRequest,
   type Frame,
@@ -70,7 +71,7 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       return tried[0] === undefined ? hint : { ...hint, apart: unreachableVoters(frame, tried[0]) };
     case 'notLeader': {
       const leader = frame.members[(tried[0]?.leader ?? 0) - 1];
-      return leader?.health === 'up' && leader.role === 'leader' ? { ...hint, leader: leader.name } : hint;
+      return leader && actsAsLeader(leader) ? { ...hint, leader: leader.name } : hint;
     }
     case 'notHere':
       return { ...hint, addresses, member: addresses.includes(endpointOf(memberName(hint.member))) ? hint.member : undefined };

@@ -4,7 +4,6 @@ import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, ConfigFrame, Flight, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { hasQuorum } from '../frame/quorum.ts';
 import { canRun, configOf } from './members.ts';
 import { carries, connects } from './messages.ts';
 import type { Model } from './model.ts';
@@ -28,13 +27,6 @@ function includes(group: Group, ordinal: number): boolean {
 /** Empty if the member cannot run. */
 export function groupOf(model: Model, { ordinal }: MemberFrame): Group {
   return groupsOf(model).find((group) => includes(group, ordinal)) ?? [];
-}
-
-export function isQuorum(config: ConfigFrame, members: Group): boolean {
-  return hasQuorum(
-    config,
-    members.map(({ ordinal }) => ordinal),
-  );
 }
 
 /** The latest configuration that a member of the group has applied. */

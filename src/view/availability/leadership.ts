@@ -6,6 +6,7 @@
 import { hasExpired, hasPassed, memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 import { maxHarmlessDelay } from '../frame/timing.ts';
 import {
   type Group,
@@ -14,7 +15,6 @@ import {
   hasPendingChange,
   hasPendingRequest,
   haveSameVoters,
-  isQuorum,
   latestConfig,
   mayLearnOfChange,
 } from './groups.ts';
@@ -45,7 +45,7 @@ export function mayHaveQuorum(model: Model, member: MemberFrame, test: (other: M
   const passing = model.frame.members.filter(test);
   const own = configOf(model, member);
   const configs = [own, ...group.map((other) => configOf(model, other)).filter(({ index }) => index > own.index)];
-  return configs.some((config) => isQuorum(config, passing)) || mayLearnOfChange(model, group);
+  return configs.some((config) => hasQuorum(config, passing)) || mayLearnOfChange(model, group);
 }
 
 /** Whether a leader's new entries reach the member's disk, and the acknowledgements come back. */
@@ -131,7 +131,7 @@ export const isStable = memoize((model: Model, leader: MemberFrame): boolean => 
   if (!guarantees(model, 'termCheck') && group.some((other) => other !== leader && other.role === 'leader')) return false;
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
-  if (!isQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || mayBeReplaced(model, leader)) return false;
+  if (!hasQuorum(config, supporting) || checkInterval < 4 * maxHarmlessDelay(model) || mayBeReplaced(model, leader)) return false;
   // With PreVote and CheckQuorum, a member that hears a leader helps no other to raise its term. Thesis §4.2.3, §9.6.
   const isHarmless = (member: MemberFrame) =>
     timing.preVote &&
@@ -139,7 +139,7 @@ export const isStable = memoize((model: Model, leader: MemberFrame): boolean => 
     guarantees(model, 'safety') &&
     member.term <= leader.term &&
     member.former === undefined &&
-    !isQuorum(
+    !hasQuorum(
       configOf(model, member),
       model.frame.members.filter(
         (voter) => !following.includes(voter) || voter.leader !== leader.ordinal || member.votes[voter.ordinal - 1] === 'granted',
@@ -197,13 +197,13 @@ export const electableMembers = memoize((model: Model, group: Group): Group => {
   );
   const peersOf = (member: MemberFrame) => usableVoters.filter((other) => connects(model, member.ordinal, other.ordinal) === 'yes');
   const canWin = (member: MemberFrame) =>
-    isQuorum(
+    hasQuorum(
       config,
       peersOf(member).filter((other) => !hasNewerLog(other, member)),
     );
   const isComplete = members.every((one) => members.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes'));
   if (!withLatestConfig.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
-  const connected = voters.filter((member) => isQuorum(config, peersOf(member)));
+  const connected = voters.filter((member) => hasQuorum(config, peersOf(member)));
   const mayLogsChange =
     members.some(({ role }) => role === 'leader') || flights.some(({ kind, lostAt }) => kind === 'append' && lostAt === undefined);
   return mayLogsChange && connected.length < voters.length ? [] : connected;

@@ -4,7 +4,8 @@ import type { Flight, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, matchingIndex } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import type { LostVote } from '../frame/missingVotes.ts';
-import { groupOf, hasPendingChange, isQuorum } from './groups.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+import { groupOf, hasPendingChange } from './groups.ts';
 import { isStable, mayBeMiscounted, mayHaveQuorum } from './leadership.ts';
 import { canPersist, canRun, configOf, isVoterIn } from './members.ts';
 import { connects, delivers, isInFlight } from './messages.ts';
@@ -110,7 +111,7 @@ export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
   };
   if (!mayHaveQuorum(model, candidate, (voter) => grants(voter) !== 'no')) return 'no';
   const granting = groupOf(model, candidate).filter((voter) => grants(voter) === 'yes');
-  return isQuorum(configOf(model, candidate), granting) && isUndisturbed(model, candidate) ? 'yes' : 'uncertain';
+  return hasQuorum(configOf(model, candidate), granting) && isUndisturbed(model, candidate) ? 'yes' : 'uncertain';
 }
 
 /** With CheckQuorum, a member ignores candidates for an election timeout after it has heard its leader. Thesis §4.2.3. */

@@ -8,8 +8,7 @@ import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { idleState } from '../frame/membership.ts';
-import { tallyOf, type VoterCount } from '../frame/quorum.ts';
-import { isQuorum } from './groups.ts';
+import { hasQuorum, tallyOf, type VoterCount } from '../frame/quorum.ts';
 import { conditionsOf, configOf, isVoterIn } from './members.ts';
 import { carries, isOpen } from './messages.ts';
 import { modelOf } from './model.ts';
@@ -87,7 +86,7 @@ export function reachesQuorum(frame: Frame, member: MemberFrame): boolean {
 
 /** Whether a member's messages arrive at a quorum, even if the responses do not. */
 export function isHeardByQuorum(frame: Frame, member: MemberFrame): boolean {
-  return isQuorum(
+  return hasQuorum(
     ownConfig(frame, member),
     frame.members.filter((other) => hears(frame, other, member)),
   );

@@ -4,7 +4,8 @@ import { SECOND, type StatusNote } from '../../sim/index.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { MemberFrame } from '../frame/frame.ts';
-import { type Group, groupOf, groupsOf, haveSameVoters, isQuorum, latestConfig } from './groups.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+import { type Group, groupOf, groupsOf, haveSameVoters, latestConfig } from './groups.ts';
 import {
   canAnyCommit,
   canBeElected,
@@ -144,7 +145,7 @@ export const toleranceOf = memoize((model: Model): Tolerance | undefined => {
   if (uniform === undefined && voters.length > MAX_ENUMERATED_VOTERS) return undefined;
   const without = (lost: Group): Answer => {
     const remains = (member: MemberFrame) => !lost.includes(member);
-    if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(remains)) ? 'yes' : 'no';
+    if (uniform !== undefined) return hasQuorum(model.frame.config, uniform.filter(remains)) ? 'yes' : 'no';
     return isAvailable(
       modelAfter(
         model,

@@ -3,7 +3,8 @@ import { hasPassed, memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { Flight, FlightKind, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
-import { type Group, isQuorum } from './groups.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+import type { Group } from './groups.ts';
 import { canPersist, canRun, configOf, isVoterIn, longestTimeout } from './members.ts';
 import { delivers, isInFlight, latencyOf } from './messages.ts';
 import type { Model } from './model.ts';
@@ -82,7 +83,7 @@ export const isDeadlocked = memoize((model: Model, group: Group): boolean => {
     const grants = (voter: MemberFrame) =>
       hasVote(model, member, voter) ||
       (mayGetVote(model, member, voter) && (hasVotedFor(voter, member) || !hasNewerLog(voter, member)));
-    return isVoterIn(configOf(model, member), member) && isQuorum(configOf(model, member), members.filter(grants));
+    return isVoterIn(configOf(model, member), member) && hasQuorum(configOf(model, member), members.filter(grants));
   };
   return group.every(isSettled) && !group.some(mayWin) && !withHeartbeats(model.frame).flights.some(isArriving);
 });

@@ -5,7 +5,7 @@
 
 import { memberName } from '../../base/index.ts';
 import { hasLink, isFailedStart } from '../../sim/index.ts';
-import { absenceOf, countVoters, hears, isActive, quorumLossOf, reaches, reachesQuorum } from '../availability/index.ts';
+import { absenceOf, hears, isActive, quorumLossOf, reaches, reachesQuorum } from '../availability/index.ts';
 import { leaderWithQuorum } from '../facts/leader.ts';
 import { voterShortageOf } from '../facts/shortage.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
@@ -14,6 +14,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { withNamedLinks } from '../frame/messageRules.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 import { stopKindOf } from '../frame/stopLabel.ts';
 import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { arrivedVoters } from './arrivedVotes.ts';
@@ -254,16 +255,12 @@ function rejectedCandidates(frame: Frame, winner: MemberFrame, { rejections }: C
   const couldWin = (member: MemberFrame) => {
     const hasRejected = (voter: MemberFrame) =>
       rejections.some((each) => each.candidate === member.ordinal && each.voter === voter.ordinal);
-    const { have, needed } = countVoters(
-      frame,
-      frame.config,
-      (voter) => reaches(frame, member, voter) && !(hasRejected(voter) && hasNewerLog(voter, member)),
-    );
-    return have >= needed;
+    const maySupport = (voter: MemberFrame) => reaches(frame, member, voter) && !(hasRejected(voter) && hasNewerLog(voter, member));
+    return hasQuorum(frame.config, frame.members.filter(maySupport));
   };
   const rejected = frame.members.filter(({ ordinal }) => rejections.some(({ candidate }) => candidate === ordinal));
   const members = rejected.filter((member) => member !== winner && reachesQuorum(frame, member) && !couldWin(member));
-  return members.length > 0 && { type: 'oldLog', members: members.map(({ name }) => name) };
+  return members.length > 0 && { type: 'oldLog', members: namesOf(members) };
 }
 
 function membershipChange(before: ClusterFacts, after: ClusterFacts, { quorum, config }: Frame): ChangeData | false {

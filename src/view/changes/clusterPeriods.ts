@@ -7,7 +7,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutLinksAmong } from '../frame/links.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
 import { networkOf } from '../frame/networkShape.ts';
-import { hasQuorum } from '../frame/quorum.ts';
+import { tallyOf } from '../frame/quorum.ts';
 
 /** Returns `periods` itself if the frame continues the last one. */
 export function withPeriodOf(periods: readonly ClusterPeriod[], frame: Frame): readonly ClusterPeriod[] {
@@ -35,7 +35,7 @@ function linkConditionOf(frame: Frame, member: number): LinkCondition {
   const shape = networkOf(frame);
   if (shape.type === 'oneWay' && shape.member === member) return { type: shape.canOnly === 'send' ? 'onlySends' : 'onlyReceives' };
   const group = shape.type === 'groups' ? shape.groups.find((each) => each.includes(member)) : undefined;
-  if (group !== undefined && !hasQuorum(frame.config, group)) return { type: 'cutOff' };
+  if (group !== undefined && !tallyOf(frame.config, group).isMet) return { type: 'cutOff' };
   const isJoined = shape.type === 'joinedByLink' || shape.type === 'joinedByMember';
   const shownCuts = isJoined ? cutLinksAmong(frame.cut, presentOrdinals(frame)) : shape.otherCuts;
   const cuts = shownCuts.filter((link) => link.includes(member));

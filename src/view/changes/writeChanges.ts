@@ -3,7 +3,7 @@
 import { memberName } from '../../base/index.ts';
 import { AppendRow, isWorkloadCall, type Row } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
-import { fateByCommittedLog } from '../facts/fate.ts';
+import { fateByCommittedLog, holds } from '../facts/fate.ts';
 import type { OpenWrite } from '../fold/changeState.ts';
 import { type Fold, type FoldContext, type FoldedMember, textsOf } from '../fold/state.ts';
 import type { ChangeData, NamedWrite, NamedWrites, WriteEntry } from '../frame/changeTypes.ts';
@@ -100,8 +100,7 @@ export function writeChanges(instant: Instant): readonly ChangeData[] {
 
 /** Makes one change of the lost writes that no running member has, and one of the others. */
 function lossesOf({ members }: Fold, lost: readonly WriteEntry[]): readonly ChangeData[] {
-  const hasHolder = ({ term, index }: WriteEntry) =>
-    members.some(({ health, log }) => health === 'up' && logTerm(log, index) === term);
+  const hasHolder = (entry: WriteEntry) => members.some((member) => member.health === 'up' && holds(member, entry));
   return [false, true].flatMap((isHeld) => {
     const writes = groupWrites(lost.filter((entry) => hasHolder(entry) === isHeld));
     return writes ? { type: 'writeLost', ...writes, isHeld } : [];
@@ -117,7 +116,7 @@ function replicasOf(
   const members = fold.changeState.cluster.members.flatMap(({ presence }, i) => (presence === 'absent' ? [] : i + 1));
   const lacking = members.filter((ordinal) => {
     const member = fold.members[ordinal - 1];
-    return member !== undefined && index >= member.firstIndex && logTerm(member.log, index) !== term;
+    return member !== undefined && index >= member.firstIndex && !holds(member, { term, index });
   });
   if (lacking.length === 0) return undefined;
   if (

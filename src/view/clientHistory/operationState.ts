@@ -1,6 +1,6 @@
 /** Decides how an operation of the client history ended: what its client saw, and what became of a write. */
 import type { HistoryOperation } from '../../sim/index.ts';
-import { committedTerm } from '../facts/fate.ts';
+import { isReplaced } from '../facts/fate.ts';
 import type { Frame } from '../frame/frame.ts';
 import { operationResult } from '../results/index.ts';
 
@@ -34,9 +34,7 @@ function isLost(frame: Frame, { call, point, discardedBy }: HistoryOperation): b
   // A new cluster reuses indexes, so only the checker knows what it lacks. A later one may have brought the write back.
   if (frame.newCluster !== undefined) return discardedBy === frame.newCluster.generation;
   const entry = frame.entryOfCall.get(call);
-  if (entry === undefined) return false;
-  const committed = committedTerm(frame, entry.index);
-  if (committed === 0 || committed === entry.term) return false;
+  if (entry === undefined || !isReplaced(frame, entry)) return false;
   // A request can have several entries. If one was applied, the write is lost only if committed entries were.
   return point === undefined || (frame.losses ?? []).some(({ from, to }) => from <= entry.index && entry.index <= to);
 }

@@ -4,6 +4,7 @@ import { canBeElected, hears, isInFlight, modelOf } from '../availability/index.
 import { explainObstacle } from '../facts/blockingFaults.ts';
 import { voteTallyOf } from '../facts/tallies.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import {
   canSucceed,
   frontRunner,
@@ -25,7 +26,7 @@ export function explainElection(frame: Frame, members = frame.members): Election
   const split = explainSplit(frame);
   if (split !== undefined || topCandidate === undefined) return split;
   const rivals = candidates.filter(({ role, term }) => role === topCandidate.role && term === topCandidate.term);
-  const activity = { type: 'campaigns', candidates: rivals.map(({ name }) => name) } as const;
+  const activity = { type: 'campaigns', candidates: namesOf(rivals) } as const;
   return { activity, why: explainFailingCampaign(frame, topCandidate) ?? countVotes(frame, topCandidate) };
 }
 
@@ -42,7 +43,7 @@ export function explainFailingCampaign(frame: Frame, candidate: MemberFrame): Ra
 function explainSplit(frame: Frame): ElectionFinding | undefined {
   const why = splitVote(frame);
   if (why?.isOver) return { activity: { type: 'splitVote', term: why.term }, why };
-  return why && { activity: { type: 'campaigns', candidates: remainingCandidates(frame, why).map(({ name }) => name) }, why };
+  return why && { activity: { type: 'campaigns', candidates: namesOf(remainingCandidates(frame, why)) }, why };
 }
 
 function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
@@ -56,7 +57,7 @@ function countVotes(frame: Frame, candidate: MemberFrame): Rationale {
     type: 'votes',
     ...counts,
     votesInFlight: frame.members.filter(isVoteInFlight).map((voter) => voter.name),
-    unaware: unaware.map((member) => member.name),
+    unaware: namesOf(unaware),
   };
 }
 

@@ -3,6 +3,7 @@
 import { absentMembers, claimTolerance, hears, modelOf, toleranceOf } from '../availability/index.ts';
 import { explainActiveFaults, waitsForSync } from '../facts/blockingFaults.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
 import { unplacedMembersOf } from '../frame/unplacedMembers.ts';
@@ -22,7 +23,7 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const named = explainStalledVoter(frame) ?? (frame.faults.rules.length > 0 ? explainActiveFaults(frame) : undefined);
   if (named !== undefined || !tolerance?.isServing) return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
   const tolerated = tolerance.tolerated;
-  const critical = tolerance.critical.map(({ name }) => name);
+  const critical = namesOf(tolerance.critical);
   const running = tolerance.voters.length;
   const learners = frame.members.filter((member) => member.isLearner);
   const counts = { members, learners: learners.length + unplaced.learners, tolerated, critical, claims: claimTolerance(tolerance) };

@@ -22,6 +22,7 @@ import { activeLeaders, firstTimer, highestTermLeader, oldClusterLeader, soleLea
 import { memberShortageOf } from '../facts/shortage.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { namesOf } from '../frame/lookup.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { stopKindOf } from '../frame/stopLabel.ts';
 import { hasFailedEarlier, isCampaigning } from '../selectors/election.ts';
@@ -118,7 +119,7 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
     old: old.name,
     sinceQuorumContact,
     isImminent,
-    ignoredBy: membersIgnoring(model, old).map(({ name }) => name),
+    ignoredBy: namesOf(membersIgnoring(model, old)),
     current: current.name,
     claims: isImminent ? claims : [],
   };

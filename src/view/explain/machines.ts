@@ -3,7 +3,6 @@
 import { isActive } from '../availability/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { ordinalsOf } from '../frame/lookup.ts';
 import { clockRateOf, syncTimeOf, timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hasQuorum } from '../frame/quorum.ts';
@@ -42,7 +41,7 @@ function explainDisk(situation: Situation, member: MemberFrame, syncTime: number
   const { frame } = situation;
   const isStalled = syncTime === Number.POSITIVE_INFINITY;
   const healthy = votersOf(frame).filter((voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === undefined);
-  const isNeeded = !hasQuorum(frame.config, ordinalsOf(healthy));
+  const isNeeded = !hasQuorum(frame.config, healthy);
   const delaysWrites = isNeeded && !isStalled && !situation.isWithheld && frame.unsafe.length === 0;
   const activity = { type: 'disk', member: member.name, isStalled, delaysWrites } as const;
   return { activity, why: diskReason(member, syncTime) };

@@ -10,10 +10,10 @@ import { hasQuorum } from '../frame/quorum.ts';
  * timeout is below 500 ms.
  */
 export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): number {
-  const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
-  const ordinals = withHeartbeats(frame).members.map(({ ordinal }) => ordinal);
-  ordinals.sort((a, b) => heardAt(b) - heardAt(a));
-  const last = ordinals.find((_, i) => hasQuorum(ownConfig(frame, leader), ordinals.slice(0, i + 1)));
+  const heardAt = ({ ordinal }: MemberFrame) =>
+    ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt;
+  const members = withHeartbeats(frame).members.toSorted((a, b) => heardAt(b) - heardAt(a));
+  const last = members.find((_, i) => hasQuorum(ownConfig(frame, leader), members.slice(0, i + 1)));
   // Until it applied its configuration, another majority counted.
   const elapsed = frame.time - Math.max(last === undefined ? leader.changedAt : heardAt(last), leader.configAt ?? 0);
   const unit = frame.timing.electionTimeout < 500_000 ? 10_000 : 100_000;

@@ -57,8 +57,8 @@ export function explainObstacle(frame: Frame, isPossible: (model: Model) => bool
 /** The members `syncing` are missing from a quorum. If the rest would be one, other faults share the blame. */
 export function explainSyncingVoters(frame: Frame, syncing: readonly MemberFrame[]): FaultReason | undefined {
   if (syncing.length === 0) return undefined;
-  const rest = frame.members.filter((member) => member.hasStarted && !syncing.includes(member)).map(({ ordinal }) => ordinal);
-  const isOther = ({ is, members: [member = 0] }: ActionDescription) => !is.startsWith('disk') || rest.includes(member);
+  const rest = frame.members.filter((member) => member.hasStarted && !syncing.includes(member));
+  const isOther = ({ is, members: [member = 0] }: ActionDescription) => !is.startsWith('disk') || ordinalsOf(rest).includes(member);
   return waitsForSync(
     frame,
     syncing,
@@ -82,7 +82,7 @@ export function waitsForSync(
 export function explainCommitDelay(frame: Frame, leader: MemberFrame, index?: number): FaultReason | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members.filter((member) => isActive(frame, member) && !syncing.includes(member));
-  if (syncing.length > 0 && !hasQuorum(frame.config, ordinalsOf(others))) return explainSyncingVoters(frame, syncing);
+  if (syncing.length > 0 && !hasQuorum(frame.config, others)) return explainSyncingVoters(frame, syncing);
   return explainObstacle(
     frame,
     (model) => (index === undefined ? canCommit(model, leader) : commitsEntry(model, leader, index)) !== 'no',

@@ -4,7 +4,6 @@
  */
 
 import { claimNoElection, type WithClaims } from '../availability/claim.ts';
-import { isQuorum } from '../availability/groups.ts';
 import { configOf, longestTimeout } from '../availability/members.ts';
 import { latencyOf } from '../availability/messages.ts';
 import { type Model, modelOf } from '../availability/model.ts';
@@ -13,8 +12,9 @@ import { guarantees } from '../availability/switches.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { hasNewerLog } from '../frame/lookup.ts';
+import { hasNewerLog, namesOf } from '../frame/lookup.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 import { leadersAmong } from './leader.ts';
 import { runningMembers, voterShortageOf } from './shortage.ts';
 
@@ -50,7 +50,7 @@ function findFact(model: Model): ElectionFact | undefined {
   const { frame } = model;
   const running = runningMembers(frame);
   const peersOf = (member: MemberFrame) => running.filter((other) => reachesUnlessBlocked(frame, member, other));
-  const reachesQuorum = (member: MemberFrame, config = configOf(model, member)) => isQuorum(config, peersOf(member));
+  const reachesQuorum = (member: MemberFrame, config = configOf(model, member)) => hasQuorum(config, peersOf(member));
   if (leadersAmong(running).some((leader) => reachesQuorum(leader))) return undefined;
   const voters = running.filter((member) => mayCampaign(frame, member));
   const connected = voters.filter((voter) => reachesQuorum(voter));
@@ -61,9 +61,9 @@ function findFact(model: Model): ElectionFact | undefined {
     })
     .sort((a, b) => a.roundTrip / a.minTimeout - b.roundTrip / b.minTimeout);
   if (fastest !== undefined) return fastest.roundTrip > fastest.minTimeout ? fastest : undefined;
-  const oldLogs = connected.map(({ name }) => name);
+  const oldLogs = namesOf(connected);
   const unpromoted = running.filter((member) => member.isVoter && !voters.includes(member) && reachesQuorum(member, frame.config));
-  if (unpromoted.length > 0) return { type: 'unpromoted', names: unpromoted.map(({ name }) => name), oldLogs };
+  if (unpromoted.length > 0) return { type: 'unpromoted', names: namesOf(unpromoted), oldLogs };
   return oldLogs.length > 0 ? { type: 'oldLogs', names: oldLogs } : tooFew(frame);
 }
 
@@ -77,7 +77,7 @@ function timesOfCampaign(model: Model, candidate: MemberFrame, supporters: reado
   const timeOf = ({ ordinal }: MemberFrame) =>
     latencyOf(model, candidate.ordinal, ordinal) + latencyOf(model, ordinal, candidate.ordinal);
   const byTime = supporters.toSorted((a, b) => timeOf(a) - timeOf(b));
-  const last = byTime.find((_, i) => isQuorum(configOf(model, candidate), byTime.slice(0, i + 1)));
+  const last = byTime.find((_, i) => hasQuorum(configOf(model, candidate), byTime.slice(0, i + 1)));
   if (last === undefined) return undefined;
   const minTimeout = timingOf(model.frame, candidate.ordinal).electionTimeout;
   return { type: 'slow', roundTrip: timeOf(last), minTimeout, maxTimeout: longestTimeout(model, candidate) } as const;

@@ -3,7 +3,8 @@ import type { LogPosition } from '../../sim/index.ts';
 import { guarantees } from '../availability/index.ts';
 import { entryText, entryTextOn } from '../frame/entryTexts.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from '../frame/frame.ts';
-import { hasNewerLog, logEnd, logTerm, ordinalsOf } from '../frame/lookup.ts';
+import type { EntryText } from '../frame/logTypes.ts';
+import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 import { textsOn } from '../frame/tablesAt.ts';
@@ -18,6 +19,17 @@ type Entry = LogPosition & { readonly call?: number };
 /** Term of the committed entry at `index`; 0 if it is not committed yet, or was compacted before the trace reported it. */
 export function committedTerm(frame: Pick<Frame, 'committed'>, index: number): number {
   return logTerm(frame.committed, index);
+}
+
+/** The content of the committed entry at `index`, if the trace has it. */
+export function committedEntry(frame: Frame, index: number): EntryText | undefined {
+  return entryText(frame.texts, committedTerm(frame, index), index);
+}
+
+/** Whether an entry of another term is committed at this index. Under an unsafe switch, that does not doom the entry. */
+export function isReplaced(frame: Frame, { term, index }: LogPosition): boolean {
+  const committed = committedTerm(frame, index);
+  return committed !== 0 && committed !== term;
 }
 
 /**
@@ -100,7 +112,7 @@ export function outlookOf(frame: Frame, entry: LogPosition): EntryOutlook {
   return leader === undefined ? 'open' : 'onLeader';
 }
 
-export function holds({ log }: MemberFrame, { term, index }: LogPosition): boolean {
+export function holds({ log }: Pick<MemberFrame, 'log'>, { term, index }: LogPosition): boolean {
   return logTerm(log, index) === term;
 }
 
@@ -130,5 +142,5 @@ function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)
   if (!member.isVoter) return false;
   if (!guarantees({ frame }, 'safety')) return true;
   const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex, end));
-  return hasQuorum(frame.config, ordinalsOf(voters));
+  return hasQuorum(frame.config, voters);
 }

@@ -2,7 +2,7 @@
 
 import { connectedComponents, isLinked } from '../../sim/index.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from '../frame/frame.ts';
-import { tallyOf } from '../frame/quorum.ts';
+import { tallyOf, voterOrdinalsOf } from '../frame/quorum.ts';
 import { leadersAmong } from './leader.ts';
 
 /**
@@ -27,9 +27,7 @@ export function islandsOf(members: readonly MemberFrame[], cut: readonly boolean
       );
     const [best] = talliesOf(inside).sort(({ limiting: a }, { limiting: b }) => a.needed - a.have - (b.needed - b.have));
     const [leader] = leadersAmong(inside);
-    const mayLead = inside.filter(
-      ({ ordinal, role }) => role === 'leader' || [...config.voters, ...config.votersOutgoing].includes(ordinal),
-    );
+    const mayLead = inside.filter(({ ordinal, role }) => role === 'leader' || voterOrdinalsOf(config).includes(ordinal));
     return {
       label: String.fromCharCode(65 + i),
       members: part,

@@ -5,12 +5,17 @@ import { getsHeartbeats, isActive, mayCampaign, reachesQuorum } from '../availab
 import { memoize, withHeartbeats } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 
+/** Whether a member is running and considers itself leader. */
+export function actsAsLeader(member: Pick<MemberFrame, 'health' | 'role'> | undefined): boolean {
+  return member?.health === 'up' && member.role === 'leader';
+}
+
 /**
  * The running members that consider themselves leader, the highest term first. Those of a cluster that was replaced come last,
  * because their terms say nothing about the new one.
  */
 export function leadersAmong(members: readonly MemberFrame[]): readonly MemberFrame[] {
-  const leaders = members.filter(({ health, role }) => health === 'up' && role === 'leader');
+  const leaders = members.filter(actsAsLeader);
   return leaders.sort((a, b) => Number(a.former !== undefined) - Number(b.former !== undefined) || b.term - a.term);
 }
 

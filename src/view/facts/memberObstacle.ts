@@ -5,15 +5,15 @@
 
 import { memberName } from '../../base/index.ts';
 import { canCommit, configOf, hasCut, hears, type Model, modelOf, reaches, reachesQuorum } from '../availability/index.ts';
-import { quorumObstacleOf } from '../facts/electionObstacle.ts';
-import { activeLeaders } from '../facts/leader.ts';
-import { memberShortageOf } from '../facts/shortage.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import type { ElectionObstacle } from './electionObstacle.ts';
+import { quorumObstacleOf } from './electionObstacle.ts';
+import { activeLeaders } from './leader.ts';
 import type { MemberShortage } from './shortage.ts';
+import { memberShortageOf } from './shortage.ts';
 
 /** A fact that keeps the member from serving requests. */
 export type Obstacle =
@@ -38,7 +38,7 @@ export function obstacleOf(
   const { frame } = model;
   if (membershipStatusOf(member) === 'removed') return { type: 'removed' };
   if (frame.faults.paused.includes(member.ordinal)) return { type: 'paused' };
-  if (member.health === 'stopped' || member.health === 'threw') return { type: 'stopped' };
+  if (member.health !== 'up') return { type: 'stopped' };
   if (configOf(model, member).learners.includes(member.ordinal)) return { type: 'learner' };
   const blocked = frame.members.filter((other) => isBlocked(frame, other)).map(({ name }) => name);
   if (blocked.includes(member.name)) return { type: 'fsync', blocked: [member.name] };

@@ -2,12 +2,12 @@
 
 import { memberName, unreachable } from '../../base/index.ts';
 import { guarantees, modelOf, statusOf } from '../availability/index.ts';
-import { fateOfCall } from '../facts/fate.ts';
 import type { RequestState } from '../frame/callPhase.ts';
-import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import type { CallFrame, Frame } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { membershipStatusOf } from '../frame/membership.ts';
 import { stopKindOf } from '../frame/stopLabel.ts';
+import { fateOfCall } from './fate.ts';
 
 /** A request has no state while it is on its way, or if its member serves it without Raft. With `isWithheld` it is never `lost`. */
 export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false): RequestState | undefined {
@@ -21,12 +21,12 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
     !isWithheld &&
     phase.type === 'appended' &&
     call.state === 'open' &&
-    !hasStopped(endpoint) &&
+    endpoint.health === 'up' &&
     fateOfCall(frame, call) === 'doomed'
   )
     return { type: 'lost', member, leader: memberName(phase.leader), index: call.index, term: call.term };
   const isPaused = frame.faults.paused.includes(endpoint.ordinal);
-  if (isPaused || hasStopped(endpoint)) return { type: 'notRunning', member, isPaused, ...stopKindOf([endpoint]) };
+  if (isPaused || endpoint.health !== 'up') return { type: 'notRunning', member, isPaused, ...stopKindOf([endpoint]) };
   // A process that has booted since the request arrived does not have it.
   if (endpoint.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
   switch (phase.type) {
@@ -79,10 +79,6 @@ export function deliveryOf(frame: Frame, { to, flight }: { readonly to: number; 
   return frame.faults.paused.includes(to) ? 'paused' : 'unread';
 }
 
-function hasStopped({ health }: MemberFrame): boolean {
-  return health === 'stopped' || health === 'threw';
-}
-
 /**
  * A write has this outcome when its client stops waiting. It is `none` if the request is not a write, or if no member has read it.
  */
@@ -95,7 +91,7 @@ export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   }
   const endpoint = frame.members[call.member - 1];
   if (endpoint === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';
-  const isStoppedOrRestarted = hasStopped(endpoint) || endpoint.since > call.arrivesAt;
+  const isStoppedOrRestarted = endpoint.health !== 'up' || endpoint.since > call.arrivesAt;
   switch (call.phase.type) {
     case 'sent':
       return isStoppedOrRestarted || call.kind === 'other' ? 'none' : 'open';

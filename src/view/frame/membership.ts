@@ -29,7 +29,7 @@ export function memberState(member: MemberFrame): MemberState {
 
 /** Whether the member is displayed: it is in the configuration, or has been removed but is still running. */
 export function isPresent(member: MemberFrame): boolean {
-  return member.isVoter || member.isLearner || (member.health !== 'stopped' && member.health !== 'threw');
+  return member.isVoter || member.isLearner || member.health === 'up';
 }
 
 /** Ordinals of the displayed members, ascending. */

@@ -1,6 +1,7 @@
 /** Compares members with the majority that a decision needs, or with both majorities during joint consensus. Raft §6. */
 import type { Configuration } from '../../sim/index.ts';
-import type { ConfigFrame } from '../frame/configFrame.ts';
+import type { ConfigFrame } from './configFrame.ts';
+import type { MemberFrame } from './frame.ts';
 
 /** How many of one majority's `voters` count, and how many must. `side` is undefined outside joint consensus. */
 export interface VoterCount {
@@ -29,6 +30,15 @@ interface Majority extends Omit<VoterCount, 'have'> {
 /** A frame's configuration, or the one that a member had at an event. */
 type AnyConfig = ConfigFrame | Configuration;
 
+export function majorityOf(voterCount: number): number {
+  return Math.floor(voterCount / 2) + 1;
+}
+
+/** The voters of both halves of a configuration. */
+export function voterOrdinalsOf({ voters, votersOutgoing }: AnyConfig): readonly number[] {
+  return [...new Set([...voters, ...votersOutgoing])];
+}
+
 /** The majorities that every decision needs, the old one first. */
 export function majoritiesOf(config: AnyConfig): readonly Majority[] {
   const isJoint = config.votersOutgoing.length > 0;
@@ -37,7 +47,7 @@ export function majoritiesOf(config: AnyConfig): readonly Majority[] {
     if ('quorum' in config)
       return { side, ordinals, voters: ordinals.length, needed: side === 'old' ? config.quorumOutgoing : config.quorum };
     const voters = ordinals.length + (side === 'old' ? config.unplacedOutgoing : config.unplacedVoters);
-    return { side, ordinals, voters, needed: config.isHalfQuorum ? Math.ceil(voters / 2) : Math.floor(voters / 2) + 1 };
+    return { side, ordinals, voters, needed: config.isHalfQuorum ? Math.ceil(voters / 2) : majorityOf(voters) };
   }
   return isJoint ? [majority('old'), majority('new')] : [majority(undefined)];
 }
@@ -50,7 +60,7 @@ export function quorumOf(config: ConfigFrame): number {
 export function tallyOf(config: AnyConfig, members: readonly number[]): QuorumTally {
   const majorities = majoritiesOf(config);
   const counts = majorities.map(({ ordinals, needed, voters, side }) => ({
-    have: countIn(ordinals, members),
+    have: ordinals.filter((voter) => members.includes(voter)).length,
     needed,
     voters,
     side,
@@ -61,10 +71,8 @@ export function tallyOf(config: AnyConfig, members: readonly number[]): QuorumTa
 }
 
 /** This is `isMet` without the rest of a tally, for the availability model, which asks very often. */
-export function hasQuorum(config: AnyConfig, members: readonly number[]): boolean {
-  return majoritiesOf(config).every(({ ordinals, needed }) => countIn(ordinals, members) >= needed);
-}
-
-function countIn(voters: readonly number[], members: readonly number[]): number {
-  return voters.filter((voter) => members.includes(voter)).length;
+export function hasQuorum(config: AnyConfig, members: readonly MemberFrame[]): boolean {
+  return majoritiesOf(config).every(
+    ({ ordinals, needed }) => ordinals.filter((voter) => members.some(({ ordinal }) => ordinal === voter)).length >= needed,
+  );
 }

@@ -8,7 +8,7 @@ import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import type { ElectionOperation, OperationPhase, RequestOperation, TrackedOperation } from '../frame/operations.ts';
-import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
+import { type QuorumTally, tallyOf, voterOrdinalsOf } from '../frame/quorum.ts';
 import { typedCommandOf } from '../frame/typedCommand.ts';
 import { isOutcomeUnknown } from '../results/index.ts';
 import { canSucceed, isCampaigning } from '../selectors/election.ts';
@@ -119,9 +119,7 @@ function entryTallyOf(frame: Frame, { entry, starts }: RequestOperation): EntryT
   // A later leader may commit the entry before this one has stepped down.
   if (isCommitted && leader.commitIndex < index) return undefined;
   // An entry that removes a voter also removes the record of its acknowledgement.
-  const forgotten = isCommitted
-    ? config.voters.concat(config.votersOutgoing).filter((voter) => !ownConfig(frame, leader).voters.includes(voter))
-    : [];
+  const forgotten = isCommitted ? voterOrdinalsOf(config).filter((voter) => !ownConfig(frame, leader).voters.includes(voter)) : [];
   const counts = countsOf(tallyOf(config, [...ackTallyOf(frame, leader, index).members, ...forgotten]));
   return { leader: leader.ordinal, term, index, counts, isCommitted };
 }

@@ -41,6 +41,9 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
   const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
   const candidate = frontRunner(frame, viable);
   if (candidate === undefined) return undefined;
+  const rivals = campaigning.filter(
+    (member) => member !== candidate && member.role === candidate.role && member.term === candidate.term,
+  );
   const isPreVote = candidate.role === 'preCandidate';
   const stateOf = (member: MemberFrame) => ballotState(frame, candidate, member);
   return {
@@ -52,9 +55,7 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     ...prospectOfCampaign(modelOf(frame), candidate),
     obstacle: explainFailingCampaign(frame, candidate),
     newer: namesOf(newerVoters(modelOf(frame), candidate)),
-    otherCandidates: campaigning
-      .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
-      .map((member) => member.name),
+    otherCandidates: namesOf(rivals),
   };
 }
 

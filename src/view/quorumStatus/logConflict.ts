@@ -1,11 +1,11 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
 import { firstWhere } from '../../base/index.ts';
 import { claimOverwrites, isActive, modelOf } from '../availability/index.ts';
-import { outlookOf } from '../facts/fate.ts';
+import { holds, outlookOf } from '../facts/fate.ts';
 import { islandOf } from '../facts/islands.ts';
 import { leaderWithQuorum } from '../facts/leader.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
+import { logEnd, logTerm, namesOf } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
 import { fillAt } from '../selectors/logGrid.ts';
 import type { ConflictingEntry, QuorumStatusData } from './types.ts';
@@ -16,30 +16,24 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
   const index = contestedIndex(frame, running);
   if (index === 0) return undefined;
   const leader = leaderWithQuorum(frame);
-  const entries: ConflictingEntry[] = [];
-  const terms = new Set<number>();
-  for (const member of comparableMembers(frame)) {
-    const term = fillAt(member, index) === undefined ? 0 : logTerm(member.log, index);
-    if (term !== 0) terms.add(term);
-  }
-  for (const term of [...terms].sort((a, b) => a - b)) {
-    const holders = comparableMembers(frame).filter(
-      (member) => fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
-    );
+  const members = comparableMembers(frame).filter((member) => fillAt(member, index) !== undefined);
+  const terms = [...new Set(members.map(({ log }) => logTerm(log, index)))].sort((a, b) => a - b);
+  const entries = terms.map((term): ConflictingEntry => {
+    const holders = members.filter((member) => holds(member, { term, index }));
     const fate = outlookOf(frame, { term, index });
     const copies = holders.map((member) => ({ member, index }));
-    entries.push({
+    return {
       entry: nameEntry(frame, term, index),
       fill: bestFill(holders, index),
-      holders: holders.map((member) => member.name),
+      holders: namesOf(holders),
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
       disks: holders.filter((member) => member.durableIndex >= index).length,
       fate,
       ...(fate !== 'committed' && holders.some(({ lost }) => lost?.from === index) && { wasCommitted: true }),
       claims: fate === 'replaced' && leader !== undefined ? claimOverwrites(modelOf(frame), leader, copies) : [],
       island: minorityIsland(frame, holders),
-    });
-  }
+    };
+  });
   return { type: 'logConflict', index, needed: frame.quorum, entries, leader: leader?.name ?? '' };
 }
 
@@ -58,9 +52,7 @@ function minorityIsland(frame: Frame, holders: readonly MemberFrame[]): string {
 const FILLS: readonly Fill[] = ['memory', 'disk', 'committed', 'applied'];
 
 function bestFill(holders: readonly MemberFrame[], index: number): Fill {
-  let best = 0;
-  for (const member of holders) best = Math.max(best, FILLS.indexOf(fillAt(member, index) ?? 'memory'));
-  return FILLS[best] ?? 'memory';
+  return FILLS.findLast((fill) => holders.some((member) => fillAt(member, index) === fill)) ?? 'memory';
 }
 
 /** The lowest index at which two members hold different entries; logs that agree at an index agree below it. Raft §5.3. */

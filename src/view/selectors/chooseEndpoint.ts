@@ -6,6 +6,7 @@ import { highestTermLeader, leaderWithQuorum } from '../facts/leader.ts';
 import { exactTime, hasPassed } from '../frame/discreteState.ts';
 import { isPaused, linkDelayOf } from '../frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { majorityOf } from '../frame/quorum.ts';
 
 /** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
 export type RequestRequirement =
@@ -79,16 +80,15 @@ function hasUnnoticedRestart(frame: Frame): boolean {
 export function memberAcceptsReconfigAt(frame: Frame, endpoint: MemberFrame, need: RequestRequirement): number | undefined {
   const { voters } = frame.config;
   const all = voters.length + frame.config.unplacedVoters;
-  const majority = (count: number) => Math.floor(count / 2) + 1;
   const countedVoters = need.type === 'replace' ? voters.filter((one) => one !== need.member) : voters;
   let needed = 0;
-  if (need.type === 'replace') needed = majority(all);
-  else if (need.type === 'add') needed = all === 1 ? 0 : majority(all + 1);
+  if (need.type === 'replace') needed = majorityOf(all);
+  else if (need.type === 'add') needed = all === 1 ? 0 : majorityOf(all + 1);
   else if (need.type === 'remove') {
     const leaving = frame.members[need.member - 1];
     // Removing a learner or a disconnected member cannot cost the quorum.
     const isConnected = leaving === endpoint || (leaving !== undefined && connectedSince(frame, endpoint, leaving) !== undefined);
-    needed = leaving?.isVoter === true && isConnected ? majority(all - 1) + 1 : 0;
+    needed = leaving?.isVoter === true && isConnected ? majorityOf(all - 1) + 1 : 0;
   }
   if (needed === 0) return 0;
   const since = countedVoters

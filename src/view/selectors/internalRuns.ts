@@ -1,7 +1,6 @@
 /** Finds the runs of etcd's internal entries, which the log folds into one cell each. */
 
-import { committedTerm } from '../facts/fate.ts';
-import { entryText } from '../frame/entryTexts.ts';
+import { committedEntry, committedTerm } from '../facts/fate.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
@@ -26,7 +25,7 @@ export function internalRuns(frame: Frame, after: number, kept: readonly number[
   const newestTerm = committedTerm(frame, end);
   const members = frame.members.filter(isPresent);
   const isFoldable = (index: number) => {
-    const entry = entryText(frame.texts, committedTerm(frame, index), index);
+    const entry = committedEntry(frame, index);
     if (entry === undefined || entry.call > 0 || kept.includes(index)) return false;
     const isInternal = entry.kind === 'noop' ? entry.term < newestTerm : isPublication(entry);
     return isInternal && members.every((member) => hasSettled(member, entry));

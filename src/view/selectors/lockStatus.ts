@@ -4,9 +4,9 @@
  */
 
 import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { committedTerm } from '../facts/fate.ts';
+import { committedEntry } from '../facts/fate.ts';
 import { hasPassed } from '../frame/discreteState.ts';
-import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
+import { isLeaseRevoke } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keepAliveDeadline, type LockContender, type LockSession } from '../frame/lockContenders.ts';
 import type { LockDeparture, LockOwner, LockStatus } from '../frame/lockTypes.ts';
@@ -86,7 +86,7 @@ function ownerOf(frame: Frame, { key }: KeyLifetime): LockOwner {
 function departureOf(frame: Frame, lifetime: KeyLifetime): LockDeparture {
   const index = lifetime.deleted;
   const session = sessionOf(frame, lifetime.key);
-  const entry = entryText(frame.texts, committedTerm(frame, index), index);
+  const entry = committedEntry(frame, index);
   const isRevoked = entry !== undefined && isLeaseRevoke(entry);
   const isReleased = session?.step === 'release' && session.calls.at(-1) === entry?.call;
   const revokeCause = entry?.call === 0 ? 'expired' : 'revoked';

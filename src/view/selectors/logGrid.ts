@@ -6,8 +6,8 @@
 import type { Chunks } from '../../base/index.ts';
 import { committedTerm, fateOn } from '../facts/fate.ts';
 import { islandOf } from '../facts/islands.ts';
-import { highestTermLeader } from '../facts/leader.ts';
-import { entryText, entryTextOn } from '../frame/entryTexts.ts';
+import { actsAsLeader, highestTermLeader } from '../facts/leader.ts';
+import { entryTextOn } from '../frame/entryTexts.ts';
 import type { Fill, Frame, Health, Island, MemberFrame, Role } from '../frame/frame.ts';
 import { isCut, isLinked } from '../frame/links.ts';
 import type { LockContender } from '../frame/lockContenders.ts';
@@ -132,7 +132,7 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
 
 /** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */
 export function leaderMarkOf(frame: Frame, member: MemberFrame): LeaderMarkStyle {
-  if (member.health !== 'up' || member.role !== 'leader') return 'none';
+  if (!actsAsLeader(member)) return 'none';
   return member.former !== undefined || highestTermLeader(frame)?.term === member.term ? 'current' : 'stale';
 }
 
@@ -161,8 +161,7 @@ export function logWindow(frame: Frame, window: LogWindow): { readonly first: nu
 export function logGrid(frame: Frame, window: LogWindow, clearedAt = 0): LogGrid {
   const { first, last } = logWindow(frame, window);
   const newest = newestIndex(frame);
-  const committed: number[] = [];
-  for (let index = first; index <= last; index++) committed.push(committedTerm(frame, index));
+  const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
   const running = frame.members.filter((member) => isPresent(member) && member.health === 'up');
   const settled = Math.min(...running.map(({ appliedIndex }) => appliedIndex));
 
@@ -179,7 +178,7 @@ export function logGrid(frame: Frame, window: LogWindow, clearedAt = 0): LogGrid
     membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     discarded: discardedEntries(frame, member, clearedAt),
-    cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted, settled)),
+    cells: indexes.map((index) => cellAt(frame, member, index, settled)),
   });
 
   return {
@@ -218,13 +217,13 @@ export function termRuns(frame: Frame, maxRuns = 200): readonly TermRun[] {
   return runs.reverse();
 }
 
-function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number, settled: number): LogCell {
+function cellAt(frame: Frame, member: MemberFrame, index: number, settled: number): LogCell {
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
   const text = term === 0 ? undefined : entryTextOn(textsOn(frame, member), term, index, member.ordinal);
-  // After lost entries, two different ones may have the same term and index.
-  const isOther = termIfCommitted !== term || (member.lost !== undefined && text !== entryText(frame.texts, term, index));
-  const replacedBy = member.former === undefined && term !== 0 && isOther ? termIfCommitted : 0;
+  const fate = term === 0 ? undefined : fateOn(frame, member, index);
+  const isCurrent = member.former === undefined;
+  const isApplied = index <= (member.health === 'up' ? member.appliedIndex : frame.highestCommitIndex);
   return {
     index,
     term,
@@ -234,17 +233,9 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
     key: text?.key ?? '',
     value: text?.value ?? '',
     call: text?.call ?? 0,
-    lock:
-      text &&
-      lockEntryOf(
-        frame,
-        text,
-        index <= (member.health === 'up' ? member.appliedIndex : frame.highestCommitIndex) &&
-          !isOther &&
-          member.former === undefined,
-      ),
-    replacedBy,
-    isDoomed: term !== 0 && fateOn(frame, member, index) === 'doomed',
+    lock: text && lockEntryOf(frame, text, isCurrent && isApplied && fate === 'committed'),
+    replacedBy: isCurrent && term !== 0 && fate !== 'committed' ? committedTerm(frame, index) : 0,
+    isDoomed: fate === 'doomed',
     isSettled: fill === 'applied' && index <= settled,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,

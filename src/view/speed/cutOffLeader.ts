@@ -5,7 +5,6 @@ import { modelOf, reachesQuorum, stepsDown } from '../availability/index.ts';
 import { activeLeaders } from '../facts/leader.ts';
 import { memoize } from '../frame/discreteState.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { ordinalsOf } from '../frame/lookup.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 
 /** The limit stretches an election timeout to this much real time. */
@@ -18,7 +17,7 @@ const HEADLINE_CUT_OFF_MS = 6_000;
 /** The leader that is about to step down because it is cut off from a running quorum. */
 export const cutOffLeaderOf = memoize((frame: Frame): MemberFrame | undefined => {
   const running = frame.members.filter(({ health }) => health === 'up');
-  if (!hasQuorum(frame.config, ordinalsOf(running))) return undefined;
+  if (!hasQuorum(frame.config, running)) return undefined;
   return running.find(
     (member) => member.role === 'leader' && !reachesQuorum(frame, member) && stepsDown(modelOf(frame), member) === 'yes',
   );

@@ -4,6 +4,7 @@ import type { MemberRaftState } from '../../sim/index.ts';
 import { replicates } from '../availability/index.ts';
 import { highestTermLeader } from '../facts/leader.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
+import { voterOrdinalsOf } from '../frame/quorum.ts';
 import { snapshotNeedOf } from '../selectors/catchUp.ts';
 import { type ClusterState, clusterStateAt, type WhyContext } from './clusterState.ts';
 import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
@@ -15,7 +16,7 @@ export function explainQuorum({ source, time }: WhyContext, member: number): Par
   const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(member);
   if (state === undefined) return undefined;
-  const voters = [...state.config.voters, ...state.config.votersOutgoing];
+  const voters = voterOrdinalsOf(state.config);
   const reached = countAmong(state, peersOf(cluster, member));
   const obstacle = missingQuorum(cluster, state);
   const faults = requestFaults(cluster, state.role === 'StateLeader' ? 'MsgApp' : 'MsgVote', member, voters);

@@ -3,10 +3,11 @@
 import { type CausalEvent, type EventOf, type MemberRaftState, memberRef } from '../../sim/index.ts';
 import { guarantees, lostVoteOf } from '../availability/index.ts';
 import { expiringTimers } from '../facts/leader.ts';
+import { voteTallyOf } from '../facts/tallies.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
-import { tallyOf } from '../frame/quorum.ts';
+import { tallyOf, voterOrdinalsOf } from '../frame/quorum.ts';
 import { ballotState, votesCastFor } from '../selectors/election.ts';
 import { candidacyOf, decisiveVote, type ElectionTimer, lastTimer, refusalsOf, roleChanges } from './campaignEvents.ts';
 import { summarizeCampaign } from './campaignEvidence.ts';
@@ -64,10 +65,7 @@ export function explainRole(context: WhyContext, member: number): PartialAnswer 
     if (rejection !== undefined) reasons.push(reasonOf(log, rejection));
   } else if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
     const isPreVote = state.role === 'StatePreCandidate';
-    const granted = countAmong(
-      state,
-      frame.members.filter((_, i) => own.votes[i] === 'granted'),
-    );
+    const granted = voteTallyOf(frame, own);
     const cast = countAmong(state, isPreVote ? [] : votesCastFor(frame, own));
     const waiting: Reason = { type: 'campaigning', member, isPreVote, granted, cast };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
@@ -237,8 +235,7 @@ function noCampaign(cluster: ClusterState, timer: ElectionTimer, other: number):
   const inactive = inactivity(cluster, other);
   if (state === undefined || inactive !== undefined)
     return { reasons: asOf(cluster, inactive?.reasons ?? []), cause: inactive?.cause ?? timer };
-  const { voters, votersOutgoing } = state.config;
-  if (![...voters, ...votersOutgoing].includes(other))
+  if (!voterOrdinalsOf(state.config).includes(other))
     return { reasons: asOf(cluster, [{ type: state.isLearner ? 'learner' : 'notVoter', member: other }]), cause: timer };
   const obstacle = missingQuorum(cluster, state);
   const obstacles = asOf(cluster, obstacle?.reasons ?? logBehind(cluster, state, timer.member));

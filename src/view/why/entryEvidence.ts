@@ -4,13 +4,14 @@
  */
 
 import type { CausalEvent, Configuration, EventOf, LogPosition } from '../../sim/index.ts';
+import { holds } from '../facts/fate.ts';
 import { leadersAmong } from '../facts/leader.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
 import { faultBehind, repairOf } from './causes.ts';
 import { type ClusterState, followsRaft, votersOf, type WhyContext, winOf } from './clusterState.ts';
 import { type EventRow, eventEvidence, type ReplicaRow, rowOf, type ShortAnswer } from './evidence.ts';
-import { absenceOf, requestFaults } from './obstacles.ts';
+import { absenceOf, countAmong, requestFaults } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
 
 /** @param response the answer to the client, if the question is about the request */
@@ -51,7 +52,7 @@ export function summarizeCommit(
 
 export function summarizeWait(cluster: ClusterState, { term, index }: LogPosition, [append]: readonly CausalEvent[]): ShortAnswer {
   const { frame } = cluster.model;
-  const holders = frame.members.filter(({ log }) => index <= logEnd(log) && logTerm(log, index) === term);
+  const holders = frame.members.filter((member) => holds(member, { term, index }));
   const leader = cluster.members.get(leadersAmong(holders)[0]?.ordinal ?? 0);
   const appender = holders.find(({ ordinal }) => append?.kind === 'append' && ordinal === append.member);
   const sender = leader ?? cluster.members.get(appender?.ordinal ?? 0);
@@ -72,10 +73,7 @@ export function summarizeWait(cluster: ClusterState, { term, index }: LogPositio
     return { member, state, obstacle: absenceOf(cluster, member, sender.member) ?? fault?.action };
   });
   const onDisk = holders.filter(({ durableIndex }) => durableIndex >= index);
-  const stored = tallyOf(
-    sender.config,
-    onDisk.map(({ ordinal }) => ordinal),
-  );
+  const stored = countAmong(sender, onDisk);
   const isShort = !stored.isMet && rows.length > 1 && frame.unsafe.length === 0;
   return { summary: isShort ? [{ type: 'lacksMajority', stored }] : undefined, evidence: { type: 'replicas', index, rows } };
 }

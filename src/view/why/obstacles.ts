@@ -23,7 +23,7 @@ import { quorumObstacleOf } from '../facts/electionObstacle.ts';
 import type { MemberFrame } from '../frame/frame.ts';
 import { ordinalsOf } from '../frame/lookup.ts';
 import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
-import { type QuorumTally, tallyOf } from '../frame/quorum.ts';
+import { type QuorumTally, tallyOf, voterOrdinalsOf } from '../frame/quorum.ts';
 import type { ClusterState, StatusReasons } from './clusterState.ts';
 import type { Unavailability } from './evidence.ts';
 import { type FaultInEffect, faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
@@ -132,7 +132,7 @@ export function missingQuorum(
   if (inactive !== undefined || own === undefined) return inactive;
   if (isBlocked(frame, own)) return withSlowDisk(cluster, [member], { reasons: [], cause: null });
   const request = requestOverride ?? REQUESTS[state.role];
-  const voters = [...new Set([...config.voters, ...config.votersOutgoing])];
+  const voters = voterOrdinalsOf(config);
   const peers = peersOf(cluster, member);
   const reached = countAmong(state, peers);
   const missing = voters.filter((voter) => !reached.members.includes(voter));

@@ -29,13 +29,9 @@ export function minorityOf(frame: Frame): readonly number[] {
     present.findIndex(({ ordinal }) => ordinal === highestTermLeader(frame)?.ordinal),
   );
   const ring = [...present.slice(first), ...present.slice(0, first)];
-  const keepsQuorum = (size: number) =>
-    hasQuorum(
-      frame.config,
-      ring.slice(size).flatMap(({ ordinal, health }) => (health === 'up' ? ordinal : [])),
-    );
+  const runningAfter = (size: number) => ring.slice(size).filter(({ health }) => health === 'up');
   let size = 1;
-  while (2 * (size + 1) < ring.length && keepsQuorum(size + 1)) size++;
+  while (2 * (size + 1) < ring.length && hasQuorum(frame.config, runningAfter(size + 1))) size++;
   return ring.slice(0, size).map(({ ordinal }) => ordinal);
 }
 

@@ -6,6 +6,7 @@ import {
   entryText,
   type Fact,
   type HistoryOperation,
+  isReplaced,
   type Violation,
 } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
@@ -38,7 +39,7 @@ export async function restoredOutcome(run: Run, violation: Violation): Promise<r
     const frame = run.frame();
     const committed = committedTerm(frame, index);
     const entry = entryText(frame.texts, committed, index) ?? { index, term: committed, kind: 'other', key: '', value: '' };
-    if (first?.type === 'committed' && committed !== 0 && first.entry.term !== committed)
+    if (first?.type === 'committed' && isReplaced(frame, { term: first.entry.term, index }))
       outcome.push({ type: 'neverCommitted', entry: first.entry });
     outcome.push({ type: 'committed', index, entry: committed === 0 ? undefined : entry });
   }

@@ -2,11 +2,12 @@
 
 import { useState } from 'react';
 import { memberName } from '../../../base/index.ts';
+import { majorityOf } from '../../../figures/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { Choice } from './Choice.tsx';
 import shared from './Exhibit.module.css';
-import { type GroupOverlap, groupOverlap, majorityOf, oppositeGroups, ordinalsOf } from './groupOverlap.ts';
+import { type GroupOverlap, groupOverlap, oppositeGroups, ordinalsOf } from './groupOverlap.ts';
 import styles from './Majorities.module.css';
 
 const SIZES = [3, 4, 5, 6, 7];

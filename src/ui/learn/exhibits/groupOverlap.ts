@@ -1,4 +1,5 @@
 /** The arithmetic of two groups of members. A group is a bit set, in which bit 0 is n1. */
+import { majorityOf } from '../../../figures/index.ts';
 
 export interface GroupOverlap {
   readonly sizes: readonly [number, number];
@@ -8,10 +9,6 @@ export interface GroupOverlap {
   /** How many ways there are to choose two groups of these sizes, and in how many of them they share no member. */
   readonly choices: number;
   readonly disjointChoices: number;
-}
-
-export function majorityOf(members: number): number {
-  return Math.floor(members / 2) + 1;
 }
 
 export function ordinalsOf(group: number): readonly number[] {

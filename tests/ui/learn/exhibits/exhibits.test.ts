@@ -6,10 +6,11 @@
 import { describe, expect, test } from 'vitest';
 import { hexEncode, utf8Encode } from '../../../../src/base/index.ts';
 import { exampleGoProgram } from '../../../../src/console/index.ts';
+import { majorityOf } from '../../../../src/figures/index.ts';
 import { loadMessages } from '../../../../src/i18n/index.ts';
 import { scenarioOf, sendAndWait, startRun } from '../../../../src/sim/exhibits/shortRun.ts';
 import { MILLISECOND, simulateLostWrites, simulatePutAndGet, WRITE_PLAN, type WriteDurability } from '../../../../src/sim/index.ts';
-import { groupOverlap, majorityOf, oppositeGroups } from '../../../../src/ui/learn/exhibits/groupOverlap.ts';
+import { groupOverlap, oppositeGroups } from '../../../../src/ui/learn/exhibits/groupOverlap.ts';
 import { bookingOf, FREE_SEAT } from '../../../../src/ui/learn/exhibits/seatBooking.ts';
 import { wireForms } from '../../../../src/ui/learn/exhibits/wireForms.ts';
 

@@ -1,9 +1,8 @@
 /** The log, the members, the requests, the inspector and the headline agree on which entries can never be committed. */
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../../src/sim/index.ts';
-import { entryStatus } from '../../../../src/ui/regions/panels/inspector/entry/entryStatus.ts';
 import { writeOutcomeOf } from '../../../../src/view/facts/requestState.ts';
-import { type Frame, logGrid, uncommittedPut } from '../../../../src/view/index.ts';
+import { entryStatus, type Frame, logGrid, uncommittedPut } from '../../../../src/view/index.ts';
 import { openCluster } from './typedCluster.ts';
 
 const BOTH = { write: 'x = 1', index: 2, later: [{ write: 'x = 2' }], owner: undefined };

@@ -2,7 +2,7 @@
 
 import { memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
-import { areTogether, type Frame, isLeaderNow, isWalled } from '../../../../view/index.ts';
+import { actsAsLeader, areTogether, type Frame, isWalled } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
 import type { NetworkPicture } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
@@ -59,7 +59,7 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
 function emphasisOf(frame: Frame, ends: readonly number[], hasRoles: boolean): LinkEmphasis {
   if (ends.some((end) => frame.members[end - 1]?.health !== 'up')) return 'down';
   if (!hasRoles) return 'plain';
-  return ends.some((end) => isLeaderNow(frame, end)) ? 'leader' : 'quiet';
+  return ends.some((end) => actsAsLeader(frame.members[end - 1])) ? 'leader' : 'quiet';
 }
 
 /** The accessible label of a link: whether it is open, cut or slow. */

@@ -1,5 +1,6 @@
 /** The place above a member: the leader's crown, and one line for any role but follower, or for a fault. */
 import { clamp } from '../../../../base/index.ts';
+import { actsAsLeader } from '../../../../view/index.ts';
 import { AnimatedChange } from '../../../components/AnimatedChange.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
@@ -29,7 +30,7 @@ export function MemberRole({ view, layout, rim, span }: MemberPlaceProps & { rea
   const messages = useMessages().stage;
   const font = { ...layout, fontSize: layout.smallFontSize };
   const room = span.left + span.right - 2 * PADDING;
-  const leads = view.role === 'leader' && view.health === 'up';
+  const leads = actsAsLeader(view);
   const word = view.roleText || (view.health === 'up' ? '' : view.membership === 'joining' ? messages.joining : messages.down);
   const forms = layout.detail === 'none' ? [] : formsOf(view, word, layout, messages);
   const text = forms.length === 0 ? '' : shorten(forms, room, font);

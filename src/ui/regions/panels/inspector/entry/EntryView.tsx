@@ -5,8 +5,11 @@ import { describeApiError } from '../../../../../console/index.ts';
 import type { Messages } from '../../../../../i18n/index.ts';
 import {
   callLabel,
+  conflictingTerms,
   type EntryContent,
   type EntryReport,
+  type EntryStatus,
+  entryStatus,
   entryText,
   isWorkloadCall,
   type LogPosition,
@@ -23,7 +26,6 @@ import { RevisionLink } from '../parts/RevisionLink.tsx';
 import styles from '../parts/views.module.css';
 import { TxnOutcome } from '../txn/Txn.tsx';
 import { WhyLink } from '../why/WhyLink.tsx';
-import { conflictingTerms, type EntryStatus, entryStatus } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 
 type EntryMessages = Messages['requestInspector']['entry'];
