@@ -1,6 +1,5 @@
 /** A cluster on which a test types etcdctl commands, with the page's frame at any time and after a reload. */
 import { formatHex, pack, unpack } from '../../src/base/index.ts';
-import { MEMBER_NAMES } from '../../src/cli/sim/claims/moments.ts';
 import {
   type Action,
   actInline,
@@ -29,7 +28,7 @@ export function startCluster(members: number) {
   const scenario = freshScenario(members, 7);
   const run = createInlineRun(scenario);
   const consoles = createConsoles(run);
-  const createBuilder = () => createFrameBuilder(createRecording(members), MEMBER_NAMES);
+  const createBuilder = () => createFrameBuilder(createRecording(members));
   const builder = createBuilder();
   const checkpoint = createViewCheckpoint(members);
   const context = createViewCheckpointContext(checkpoint, scenario, (order) => builder.recording.actions.get(order));
