@@ -55,7 +55,7 @@ export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './ex
 export { explain, type HeadlineOptions } from './explainHeadline.ts';
 export { isCurrent, isLatest, isOnlyWaiting } from './facts/currentDemo.ts';
 export { type ElectionObstacle, electionObstacleOf } from './facts/electionObstacle.ts';
-export { committedTerm, fateOf, isReplaced } from './facts/fate.ts';
+export { committedTerm, fateOf, isReplaced, revisionOfEntry } from './facts/fate.ts';
 export {
   actsAsLeader,
   expiringTimers,

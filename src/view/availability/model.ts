@@ -52,7 +52,7 @@ function faultsInForce(frame: Frame): readonly Fault[] {
 }
 
 function faultsOfProcess({ faults }: Frame, { ordinal: member, health, ending, isWiped, isAdded }: MemberFrame): readonly Fault[] {
-  if (health === 'stopped' || health === 'threw') {
+  if (health !== 'up') {
     const crash: Fault = { type: 'crash', member };
     return isWiped === true && isAdded !== true ? [crash, { type: 'wipe', member }] : [crash];
   }

@@ -26,6 +26,11 @@ export function committedEntry(frame: Frame, index: number): EntryText | undefin
   return entryText(frame.texts, committedTerm(frame, index), index);
 }
 
+/** The revision that an entry created; 0 = none, or not applied yet. */
+export function revisionOfEntry(frame: Frame, term: number, index: number): number {
+  return committedTerm(frame, index) === term ? (frame.revisionAt.get(index) ?? 0) : 0;
+}
+
 /** Whether an entry of another term is committed at this index. Under an unsafe switch, that does not doom the entry. */
 export function isReplaced(frame: Frame, { term, index }: LogPosition): boolean {
   const committed = committedTerm(frame, index);

@@ -1,7 +1,6 @@
 /** Compares members with the majority that a decision needs, or with both majorities during joint consensus. Raft §6. */
 import type { Configuration } from '../../sim/index.ts';
 import type { ConfigFrame } from './configFrame.ts';
-import type { MemberFrame } from './frame.ts';
 
 /** How many of one majority's `voters` count, and how many must. `side` is undefined outside joint consensus. */
 export interface VoterCount {
@@ -71,7 +70,7 @@ export function tallyOf(config: AnyConfig, members: readonly number[]): QuorumTa
 }
 
 /** This is `isMet` without the rest of a tally, for the availability model, which asks very often. */
-export function hasQuorum(config: AnyConfig, members: readonly MemberFrame[]): boolean {
+export function hasQuorum(config: AnyConfig, members: readonly { readonly ordinal: number }[]): boolean {
   return majoritiesOf(config).every(
     ({ ordinals, needed }) => ordinals.filter((voter) => members.some(({ ordinal }) => ordinal === voter)).length >= needed,
   );

@@ -1,13 +1,12 @@
 /** Reports an entry's state, and how far it has come on each member. It needs only the frame, and not the historian. */
 
 import type { LogPosition } from '../../sim/index.ts';
-import { committedTerm, fateAt, isReplaced } from '../facts/fate.ts';
+import { committedTerm, fateAt, isReplaced, revisionOfEntry } from '../facts/fate.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { highestTerm, logTerm } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
 import { fillAt, isCompacted } from '../selectors/logGrid.ts';
-import { revisionOfEntry } from '../store/keyData.ts';
 
 export type EntryHolding =
   /** A stopped member has only its disk. */

@@ -1,5 +1,4 @@
 /** The data of the inspector's entry and request views. */
-
 export { entryReport } from './entryReport.ts';
 export { conflictingTerms, type EntryHolder, type EntryStatus, entryStatus } from './entryStatus.ts';
 export { requestReport } from './requestReport.ts';

@@ -61,8 +61,3 @@ export function entryOfRevision(frame: Frame, revision: number): RevisionOrigin 
   if (term === 0) return undefined;
   return { term, index, call: entryText(frame.texts, term, index)?.call ?? 0 };
 }
-
-/** The revision that an entry created; 0 = none, or not applied yet. */
-export function revisionOfEntry(frame: Frame, term: number, index: number): number {
-  return committedTerm(frame, index) === term ? (frame.revisionAt.get(index) ?? 0) : 0;
-}

@@ -3,6 +3,7 @@
 import { type Bytes, firstWhere } from '../../base/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import { isOnlyWaiting, timeOfClearing } from '../facts/currentDemo.ts';
+import { revisionOfEntry } from '../facts/fate.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import { entryText, isLeaseExpiry, isLeaseRevoke } from '../frame/entryTexts.ts';
 import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
@@ -11,7 +12,7 @@ import { isAutomaticCall } from '../frame/keepAlives.ts';
 import { asSeenByClient, latestResult, resultOf } from '../results/selectResult.ts';
 import { timeOf } from '../results/staleness.ts';
 import { haveRevisionsDiverged, highestAppliedIndex, storeLagOf } from '../selectors/storeLag.ts';
-import { defaultStoreMember, entryOfRevision, revisionOfEntry } from './keyData.ts';
+import { defaultStoreMember, entryOfRevision } from './keyData.ts';
 import { leaseClient } from './leaseData.ts';
 import type { ContenderDescription } from './lockRoles.ts';
 import type { DrawnRequest, StoreBar, StoreChartData } from './storeChart.ts';

@@ -1,4 +1,6 @@
 /** The parts of the invariants panel that are never violations: exceptions, availability, discarded data, and members' panics. */
+
+import { memberName } from '../../../../base/index.ts';
 import type { InvariantReport } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -31,7 +33,7 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
   const messages = useMessages();
   const texts = messages.invariants;
   const { names } = messages.panels.invariants;
-  const { fact, wording } = useViolationTexts();
+  const { fact } = useViolationTexts();
   const undecided = invariants.filter((status) => status.undecided > 0);
   return (
     <section data-exceptions aria-label={texts.exceptions}>
@@ -40,8 +42,7 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
           const { kind, cause, member, invariant, time, count, facts } = exception;
           return (
             <li key={`${kind} ${cause} ${member}`} className={styles.record}>
-              <time>{formatClock(time)}</time>{' '}
-              <b>{texts.damage(exception, member === 0 ? '' : wording.name(member), names[invariant])}</b>
+              <time>{formatClock(time)}</time> <b>{texts.damage(exception, memberName(member), names[invariant])}</b>
               <ul className={styles.writes}>
                 {[...new Set(facts.map(fact))].map((sentence) => (
                   <li key={sentence}>{sentence}</li>
@@ -67,7 +68,6 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
 
 export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
   const texts = useMessages().invariants;
-  const { wording } = useViolationTexts();
   if (baselines.length === 0) return undefined;
   return (
     <section data-baselines>
@@ -77,7 +77,7 @@ export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
           const { cause, member, time, loss } = baseline;
           return (
             <li key={`${time} ${member} ${loss?.fromIndex}`} className={styles.record}>
-              <time>{formatClock(time)}</time> {texts.baseline(baseline, member === 0 ? '' : wording.name(member))}{' '}
+              <time>{formatClock(time)}</time> {texts.baseline(baseline, memberName(member))}{' '}
               {loss === undefined ? cause !== 'restore' && texts.noLoss : texts.loss(loss)}
             </li>
           );
@@ -90,7 +90,6 @@ export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
 
 export function Panics({ panics }: Pick<InvariantReport, 'panics'>) {
   const texts = useMessages().invariants;
-  const { name } = useViolationTexts().wording;
   const follow = useFollowCause();
   if (panics.length === 0) return undefined;
   return (
@@ -99,7 +98,7 @@ export function Panics({ panics }: Pick<InvariantReport, 'panics'>) {
       <ul>
         {panics.map(({ member, time, event, message, isBug }) => (
           <li key={event.id} className={styles.record}>
-            <time>{formatClock(time)}</time> {(isBug ? texts.threw : texts.panicked)(name(member))}
+            <time>{formatClock(time)}</time> {(isBug ? texts.threw : texts.panicked)(memberName(member))}
             <samp translate="no">{message}</samp>
             <button type="button" className={styles.link} onClick={() => follow({ type: 'event', ref: event }, time)}>
               {texts.why}
