@@ -147,7 +147,7 @@ function openPage(run: Run) {
   const pageState = createPageState();
   const stageTool = createStageToolStore();
   const requests = createClusterRequests({ ...dispatcher, pageState, scheduler: { ...createScheduler(), wake: ignore } });
-  pageState.getState().setPrompt({ focus: ignore, activateIdle: () => 1, submit: type });
+  pageState.getState().setPrompt({ focus: ignore, clearAll: () => undefined, activateIdle: () => 1, submit: type });
   const undo = () => run.actAll(inverse);
   return { ...requests, ...createFaultActions(dispatcher, stageTool), consoles, stageTool, type, undo };
 }

@@ -245,7 +245,9 @@ describe('actions', () => {
     expect(shownText()).toBe('Undone: Cut n2 – n3. Dropped messages are not recovered.');
     app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
-    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: () => undefined });
+    app.pageState
+      .getState()
+      .setPrompt({ focus: () => undefined, clearAll: () => undefined, activateIdle: () => 1, submit: () => undefined });
     app.actions.putNext();
     app.actions.undo();
     expect(shownText()).toBe('Cannot undo: put color blue. It stays in the Raft log.');
@@ -365,7 +367,9 @@ describe('actions', () => {
   it('put a value that the key does not have', () => {
     const { app } = appOf('open');
     const lines: string[] = [];
-    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: (line) => lines.push(line) });
+    app.pageState
+      .getState()
+      .setPrompt({ focus: () => undefined, clearAll: () => undefined, activateIdle: () => 1, submit: (line) => lines.push(line) });
     app.actions.putNext();
     expect(lines).toEqual(['put color blue']); // green is in flight
   });
@@ -373,7 +377,9 @@ describe('actions', () => {
   it('go to a member that can answer, named by --endpoints', () => {
     const { app, run } = appOf('open');
     const lines: string[] = [];
-    app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 2, submit: (line) => lines.push(line) });
+    app.pageState
+      .getState()
+      .setPrompt({ focus: () => undefined, clearAll: () => undefined, activateIdle: () => 2, submit: (line) => lines.push(line) });
     const leader = run.frame().members.find((member) => member.role === 'leader')?.name;
     app.actions.stop(2);
     app.actions.putNext();
@@ -547,7 +553,9 @@ it('in a manual challenge, starts a member at the prompt, also for Undo', async 
   run.setAnnotations({ ...run.state().annotations, challenge });
   const submit = vi.fn();
   const split = { isOn: () => false, toggle() {} };
-  app.pageState.getState().setPrompt({ submit, split, activateIdle: () => 1, focus() {}, fill() {}, follow() {} });
+  app.pageState
+    .getState()
+    .setPrompt({ submit, split, clearAll: () => undefined, activateIdle: () => 1, focus() {}, fill() {}, follow() {} });
   app.actions.stop(2);
   app.toasts.getState().current?.undo?.();
   app.actions.inject({ type: 'forceNewCluster', member: 2 });

@@ -66,7 +66,7 @@ test('taking over adds the prompt and the quick actions to the stop, until the l
   const { drawn } = app.arrangement.getState();
   const { navigateLesson } = app.pageState.getState();
   const activateIdle = vi.fn(() => 1);
-  app.pageState.getState().setPrompt({ activateIdle, focus() {}, submit() {} });
+  app.pageState.getState().setPrompt({ clearAll() {}, activateIdle, focus() {}, submit() {} });
   for (const goOn of [player.returnToLesson, player.back]) {
     navigateLesson('takeOver');
     expect(app.arrangement.getState().drawn).toEqual({ ...drawn, prompt: true, quickActions: true });

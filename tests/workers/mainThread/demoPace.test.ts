@@ -31,6 +31,7 @@ function open(seed: number) {
   const consoles = consolesOf(app);
   const { activateIdle, submit } = consoles.getState();
   const prompt = {
+    clearAll: () => undefined,
     activateIdle: () => consoles.getState().tabs[0]?.member ?? 1,
     submit: (line: string) => submit(activateIdle(), line),
   };

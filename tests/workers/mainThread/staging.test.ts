@@ -48,7 +48,7 @@ describe('while paused', () => {
     const { app, run, leader } = open();
     const member = (leader % 5) + 1;
     const submit = vi.fn();
-    app.pageState.getState().setPrompt({ focus() {}, fill() {}, activateIdle: () => member, submit });
+    app.pageState.getState().setPrompt({ focus() {}, fill() {}, clearAll: () => undefined, activateIdle: () => member, submit });
     app.actions[fault](member);
     app.actions.putNext();
     expect(run.journal()).toEqual([]);

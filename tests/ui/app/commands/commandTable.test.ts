@@ -29,7 +29,7 @@ const leavesOf = (item: MenuItem): readonly MenuItem[] => item.submenu?.flatMap(
 describe('the command table', { tags: 'long' }, () => {
   it('leaves out of the palette the put that a challenge hides', () => {
     const app = createApp();
-    app.pageState.getState().setPrompt({ focus() {}, activateIdle: () => 1, submit() {}, follow() {} });
+    app.pageState.getState().setPrompt({ focus() {}, clearAll: () => undefined, activateIdle: () => 1, submit() {}, follow() {} });
     const puts = () => paletteEntries(english(app), []).filter(({ command }) => /^put(-n\d)?$/.test(command.id));
     expect(puts().length).toBeGreaterThan(1);
     app.pageState.setState({ challengeActions: { allowed: ['write'], hiddenActions: ['put'] } });

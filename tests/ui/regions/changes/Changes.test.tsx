@@ -73,7 +73,11 @@ test.each<[string, string, (actions: AppServices['actions']) => void]>([
   ['Promote n2 to voter', '将 n2 提升为投票节点', (actions) => actions.promote(2)],
 ])('a menu’s action is one row: %s', async (english, chinese, act) => {
   const app = await openCluster();
-  const prompt = { activateIdle: () => 1, submit: (line: string) => consolesOf(app).getState().submit(1, line) };
+  const prompt = {
+    clearAll: () => undefined,
+    activateIdle: () => 1,
+    submit: (line: string) => consolesOf(app).getState().submit(1, line),
+  };
   app.pageState.getState().setPrompt(prompt as never); // the actions use no other method
   await pass(app, 6);
   act(app.actions);

@@ -18,7 +18,7 @@ import {
   watchResponseKind,
   watchResultAt,
 } from '../../../../view/index.ts';
-import { type Run, SECOND, stopsOf } from '../../../../workers/index.ts';
+import { type Run, stopsOf } from '../../../../workers/index.ts';
 import type { Disclosure } from '../../../core/arrangement/disclose.ts';
 import { describeCallState } from '../../../core/format/describeCall.ts';
 import type { Drawn } from '../../../core/views/drawnParts.ts';
@@ -183,7 +183,7 @@ function isProgram({ watched, command, partOf }: CallFrame): boolean {
 /** A keep-alive renews after a third of the TTL, so after half of it the program has ended or is stuck. */
 function isRenewal(frame: Frame, { id, endedAt }: CallFrame): boolean {
   const result = resultOf(frame, id);
-  return result?.type === 'leaseRenewed' && frame.time - endedAt < (result.ttl * SECOND) / 2;
+  return result?.type === 'leaseRenewed' && frame.time - endedAt < (result.ttl * 1_000_000) / 2;
 }
 
 export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {
