@@ -44,6 +44,6 @@ export function formatActionRow(messages: Messages, row: Extract<ChangeRow, { ty
     const name = memberName(ordinal);
     return ordinal === leader ? messages.changes.leader(name) : name;
   });
-  if (action.links === undefined && !PARTIAL_LABELS.includes(action.is)) return messages.changes.action(pending, isLeader);
+  if (action.links === undefined && !PARTIAL_LABELS.includes(action.is)) return messages.changes.action(pending, isLeader, done);
   return messages.changes.action(isActive && action.links === undefined ? active : done, false);
 }

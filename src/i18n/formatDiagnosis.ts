@@ -1,34 +1,31 @@
 /** Formats the diagnosis of a request without a response: where it is, the obstacle or the active faults, and the advice. */
 import { memberName } from '../base/index.ts';
-import type { ActionDescription, Diagnosis, Remedy } from '../view/index.ts';
+import type { Diagnosis, Remedy } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction } from './formatAction.ts';
-
-/** Further faults are only counted. */
-const MAX_NAMED_FAULTS = 4;
 
 /**
  * Empty if nothing is known.
  *
  * @param isPast for the scrollback, which must stay true after the cluster changes
+ * @param outcome a sentence on what became of the request, which each language places before or after the advice
  */
-export function formatDiagnosis(messages: Messages, diagnosis: Diagnosis, isPast: boolean): string {
+export function formatDiagnosis(messages: Messages, diagnosis: Diagnosis, isPast: boolean, outcome = ''): string {
   const { diagnoses } = messages;
   const { member, request, obstacle, faults } = diagnosis;
-  const named = faults.slice(0, MAX_NAMED_FAULTS).map((fault) => describeFault(messages, fault));
   const sentences = [
     request && diagnoses.request(request, isPast),
-    obstacle && diagnoses.obstacle(member, obstacle, isPast),
-    named.length === 0 ? undefined : diagnoses.faults(named, faults.length - named.length, isPast),
-    formatAdvice(messages, diagnosis, isPast),
+    obstacle && diagnoses.obstacle(member, obstacle, isPast, request),
+    faults.length > 0 && diagnoses.faults(diagnosis, isPast),
+    ...diagnoses.ending(formatAdvice(messages, diagnosis, isPast), outcome),
   ];
-  return sentences.filter((sentence) => sentence !== undefined).join(diagnoses.sentenceSeparator);
+  return sentences.filter(Boolean).join(diagnoses.sentenceSeparator);
 }
 
-function formatAdvice(messages: Messages, { member, advice, hasRejoined }: Diagnosis, isPast: boolean): string | undefined {
+function formatAdvice(messages: Messages, { member, advice, hasRejoined }: Diagnosis, isPast: boolean): string {
   const { diagnoses } = messages;
   const [first] = advice;
-  if (first === undefined) return undefined;
+  if (first === undefined) return '';
   const needsOnlyRetry = first.remedy === undefined && first.retryAt === undefined;
   if (needsOnlyRetry && isPast && hasRejoined && first.isAtOnce) return diagnoses.rejoined(member);
   if (needsOnlyRetry) return diagnoses.retry(member, first.isAtOnce, isPast);
@@ -47,10 +44,8 @@ export function formatRemedies(messages: Messages, remedies: readonly Remedy[]):
 function describeSteps(messages: Messages, remedy: Remedy | undefined, retryAt: string | undefined): string {
   const { diagnoses } = messages;
   const { starts = [], faults = [], isMinimal = true } = remedy ?? {};
-  const repairs = faults.map((fault) => diagnoses.repair(fault.is, fault.members.map(memberName), describeFault(messages, fault)));
+  const repairs = faults.map((fault) =>
+    diagnoses.repair(fault.is, fault.members.map(memberName), formatAction(messages, fault).active, faults),
+  );
   return diagnoses.allSteps([...starts.map(diagnoses.starts), ...new Set(repairs)], isMinimal, retryAt);
-}
-
-function describeFault(messages: Messages, fault: ActionDescription): string {
-  return formatAction(messages, fault).active;
 }

@@ -220,7 +220,8 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
     case 'refused': {
       if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
       const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint) : '';
-      return joinSentences(hints, formatCause(messages, hints, hint) || formatRequestError(hints, hint), outcome);
+      if (formatCause(messages, hints, hint)) return formatCause(messages, hints, hint, outcome);
+      return joinSentences(hints, formatRequestError(hints, hint), outcome);
     }
   }
 }
@@ -269,7 +270,6 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
   const seconds = (timeout ?? 0) / 1_000_000;
   const retry = diagnosis?.advice.find(({ remedy, retryAt }) => remedy === undefined && retryAt === undefined);
   const isShort = diagnosis !== undefined && retry?.isAtOnce === true && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
-  const cause = isShort ? hints.timeoutTooShort(diagnosis.member, String(seconds)) : formatCause(messages, hints, hint);
   const hasFact = isShort || hint.unreached !== undefined || (diagnosis?.request ?? diagnosis?.obstacle) !== undefined;
   // No member has read the request, and a serializable read would fare no better.
   const isUnread = hint.unreached !== undefined || ['stopped', 'paused', 'removed'].includes(diagnosis?.obstacle?.type ?? '');
@@ -280,23 +280,25 @@ function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { 
     : '';
   // A low console shows only the first lines of a hint, so a certain loss comes before its cause.
   const [first, last] = outcome === 'lost' ? [fate, ''] : ['', fate];
+  const cause = isShort
+    ? joinSentences(hints, hints.timeoutTooShort(diagnosis.member, String(seconds)), last)
+    : formatCause(messages, hints, hint, last);
   return joinSentences(
     hints,
     first,
     hasFact ? '' : hints.deadline(memberNames(hints, endpoints), String(seconds)),
     /^member(?!List)/.test(request) && !isUnread && !isStatedByCause ? hints.changeIsWrite : '',
     cause,
-    last,
     request === 'range' && isOwnStore !== true && retry === undefined && !isUnread ? hints.afterRead : '',
   );
 }
 
-/** Empty if the cause is unknown. */
-function formatCause(messages: Messages, hints: Hints, { unreached, diagnosis }: Failure): RichText {
-  if (unreached === undefined) return diagnosis === undefined ? '' : formatDiagnosis(messages, diagnosis, true);
-  if (unreached.type === 'isolatedClient') return hints.isolatedClient(unreached.client);
+/** Only `outcome` if the cause is unknown. */
+function formatCause(messages: Messages, hints: Hints, { unreached, diagnosis }: Failure, outcome = ''): RichText {
+  if (unreached === undefined) return diagnosis === undefined ? outcome : formatDiagnosis(messages, diagnosis, true, outcome);
+  if (unreached.type === 'isolatedClient') return joinSentences(hints, hints.isolatedClient(unreached.client), outcome);
   const { address, members } = unreached;
-  return /^https:/.test(address) ? hints.https(address) : hints.unknownAddress(address, members);
+  return joinSentences(hints, /^https:/.test(address) ? hints.https(address) : hints.unknownAddress(address, members), outcome);
 }
 
 function joinSentences({ sentenceSeparator }: Hints, ...sentences: readonly RichText[]): RichText {

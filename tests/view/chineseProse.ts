@@ -5,7 +5,8 @@ const FLAWS = {
   'a colon after a client’s command': /客户端 \d+ 的 [a-z -]+：/,
   'notation between members': /n\d(?:, | ?[–→·|] ?)n\d/,
   'a share as a fraction': /\d\/\d+ ?个/,
-  'an English tense': /当时|曾/,
+  'an English tense': /曾/,
+  'a chain of 以及': /以及[^。]*以及/,
   'the pronoun 它': /它/,
 };
 

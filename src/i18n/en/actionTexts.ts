@@ -83,16 +83,18 @@ export function linkNotation(groups: readonly LinkGroup[]): string {
 }
 
 /** A sentence names this many active faults, and counts the rest. */
-const NAMED_FAULTS = 2;
+export const NAMED_FAULTS = 2;
 
 /** @param faults of members and links, not of clients */
 export function nameFaults(
   actions: Readonly<Record<ActionDescription['is'], ActionTexts>>,
   faults: readonly ActionDescription[],
+  limit = NAMED_FAULTS,
+  listSeparator?: string,
 ): { readonly named: readonly string[]; readonly more: number } {
-  const named = faults.slice(0, NAMED_FAULTS).map((fault) => {
+  const named = faults.slice(0, limit).map((fault) => {
     const texts = actions[fault.is];
-    const subject = subjectOf(fault, { member: memberName, client: String });
+    const subject = subjectOf(fault, { member: memberName, client: String }, listSeparator);
     return texts.active?.(subject) ?? texts.done(subject);
   });
   return { named, more: faults.length - named.length };

@@ -10,7 +10,7 @@ export const changes = {
   ended: (line: string) => `The page ended “${line}”, which it could not resume.`,
   atLive: 'Now',
   inPast: 'Then',
-  action: (text: string, isLeader: boolean) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,
+  action: (text: string, isLeader: boolean, _done?: string) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,
   /** The leader's name within an action. English marks the leader after the action instead. */
   leader: (name: string) => name,
   memberRequests: (member: string, added?: string) => ({

@@ -1,10 +1,23 @@
 /** Messages that explain why a request gets no response, and say what helps. `isPast`: for the scrollback. */
 import { durationText } from '../../base/index.ts';
-import type { ActionDescription, ElectionObstacle, MemberShortage, Obstacle, Starts, VoterShortage } from '../../view/index.ts';
+import type {
+  ActionDescription,
+  Diagnosis,
+  ElectionObstacle,
+  MemberShortage,
+  Obstacle,
+  Starts,
+  VoterShortage,
+} from '../../view/index.ts';
+import { actions } from './actions.ts';
+import { nameFaults } from './actionTexts.ts';
 import { list, listWithVerb } from './lists.ts';
 import { describeRequest, wordRequest } from './requestStates.ts';
 
-function obstacle(member: string, fact: Obstacle, isPast: boolean): string {
+/** Further faults are only counted. */
+const MAX_NAMED_FAULTS = 4;
+
+function obstacle(member: string, fact: Obstacle, isPast: boolean, _request?: Diagnosis['request']): string {
   const tense = (now: string, past: string) => (isPast ? past : now);
   switch (fact.type) {
     case 'removed':
@@ -115,8 +128,16 @@ function starts({ verb, members, count }: Starts): string {
   return `${verb === 'either' ? 'start or resume' : verb} ${targets}`;
 }
 
-/** @param active the fault's text in the list of active faults */
-function repair(fault: ActionDescription['is'], names: readonly string[], active: string): string {
+/**
+ * @param active the fault's text in the list of active faults
+ * @param _all the faults of the remedy, for a language that names several in one step
+ */
+function repair(
+  fault: ActionDescription['is'],
+  names: readonly string[],
+  active: string,
+  _all: readonly ActionDescription[],
+): string {
   switch (fault) {
     case 'diskSlow':
     case 'diskStall':
@@ -142,8 +163,12 @@ export const diagnoses = {
   obstacle,
   electionObstacle,
   noMajority,
-  faults: (descriptions: readonly string[], more: number, isPast: boolean) =>
-    `Active faults${isPast ? ' at that point' : ''}: ${descriptions.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`,
+  faults: ({ faults }: Diagnosis, isPast: boolean): string => {
+    const { named, more } = nameFaults(actions, faults, MAX_NAMED_FAULTS);
+    return `Active faults${isPast ? ' at that point' : ''}: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`;
+  },
+  /** Orders the last two sentences of a diagnosis. */
+  ending: (advice: string, outcome: string): readonly string[] => [advice, outcome],
   repair,
   starts,
   /** Without `isMinimal`, the repairs are enough, but not all of them may be needed. */

@@ -2,14 +2,20 @@
 import type { actions as english } from '../en/actions.ts';
 import type { ActionSubject, LinkGroup } from '../en/actionTexts.ts';
 import { spaced } from './clientName.ts';
-import { messageActions } from './messageActions.ts';
+import { endsOf, messageActions } from './messageActions.ts';
+
+/** More groups of links than this are hard to follow in words, so only their members are named. */
+const MAX_NAMED_GROUPS = 2;
 
 /** A noun phrase that begins with a member's name, such as "n1 与 n2、n3 之间的链路". */
 export function describeLinks(groups: readonly LinkGroup[]): string {
+  const { members, isComplete } = endsOf(groups);
+  if (groups.length > 1 && isComplete) return `${members} 之间的所有链路`;
+  if (groups.length > MAX_NAMED_GROUPS) return `${members} 之间的部分链路`;
   const parts = groups.map(({ from, to, isOneWay }) =>
-    isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向` : `${from.join('、')} 与 ${to.join('、')} 之间`,
+    isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向的链路` : `${from.join('、')} 与 ${to.join('、')} 之间的链路`,
   );
-  return `${parts.length > 1 ? `${parts.slice(0, -1).join('，')}，以及 ` : ''}${parts.at(-1)}的链路`;
+  return parts.join('和 ');
 }
 
 function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路'): string {
@@ -41,6 +47,7 @@ export const actions: typeof english = {
   wipe: {
     label: ({ name }) => [`删除 ${name} 的数据`, name],
     done: ({ name }) => `已删除 ${name} 的数据目录`,
+    active: ({ name }) => `${name} 的数据目录已被删除`,
     branch: ({ name }) => `删除 ${name} 的数据`,
     branchWithout: ({ name }) => `未删除 ${name} 的数据`,
   },
@@ -109,7 +116,8 @@ export const actions: typeof english = {
   },
   clockRate: {
     label: ({ name, text }) => [`${name} 时钟 ${text}`, `${name} ${text}`, name],
-    done: ({ name, text }) => `${name} 的时钟速率变为 ${text}`,
+    done: ({ name, text }) => `${name} 的时钟开始以 ${text.replace('×', '')} 倍速运行`,
+    active: ({ name, text }) => `${name} 的时钟以 ${text.replace('×', '')} 倍速运行`,
     branchWithout: ({ name, text }) => `${name} 时钟速率未设为 ${text}`,
   },
   clockJump: {
@@ -124,7 +132,7 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `${name} 时钟未校正`,
   },
   cut: {
-    active: (subject) => `${linksOf(subject, '部分链路')}已切断`,
+    active: (subject) => `${linksOf(subject, '部分链路')}被切断`,
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: (subject) => spaced`已切断${linksOf(subject)}`,
@@ -140,7 +148,10 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `未隔离 ${name}`,
   },
   split: {
-    active: ({ names, text }) => (text ? `网络分成 ${text} 个分区` : `网络分区把 ${names.join('、')} 与其他节点隔开`),
+    active: ({ names, text }) => {
+      if (text) return `网络分成了 ${text} 个分区`;
+      return names.length === 0 ? '网络分成了多个分区' : `网络分区把 ${names.join('、')} 与其他节点隔开`;
+    },
     label: () => ['分区'],
     done: () => '网络已分区',
     branch: () => '网络分区',

@@ -1,13 +1,38 @@
-/** Names the active faults in a Chinese sentence. */
+/** Names the active faults in a Chinese sentence. Faults that differ only in their members or links share a clause. */
 import type { ActionDescription } from '../../view/index.ts';
-import { nameFaults } from '../en/actionTexts.ts';
+import { NAMED_FAULTS, nameFaults } from '../en/actionTexts.ts';
 import { actions } from './actions.ts';
+import { messageActions } from './messageActions.ts';
 
-export function describeFaults(faults: readonly ActionDescription[], isBlocking = false): string {
-  return faults.length === 0 ? '' : `${isBlocking ? '受故障影响，暂时无法继续' : '当前故障'}：${faultClause(faults)}。`;
+type Faults = readonly ActionDescription[];
+
+export function describeFaults(faults: Faults, isBlocking = false): string {
+  if (faults.length === 0) return '';
+  return isBlocking ? `${faultClause(faults)}，因此暂时无法继续。` : `当前故障：${faultClause(faults)}。`;
 }
 
-export function faultClause(faults: readonly ActionDescription[]): string {
-  const { named, more } = nameFaults(actions, faults);
+/** @param limit the number of clauses; further faults are only counted */
+export function faultClause(faults: Faults, limit = NAMED_FAULTS): string {
+  const keyOf = ({ is, text }: ActionDescription) => (is === 'split' ? is : `${is} ${text}`);
+  const groups = [...new Set(faults.map(keyOf))].map((key) => faults.filter((fault) => keyOf(fault) === key));
+  const { named } = nameFaults(actions, groups.flatMap(merge), limit, '、');
+  const more = groups.slice(limit).flat().length;
   return `${named.join('；')}${more === 0 ? '' : `；另有 ${more} 项故障`}`;
+}
+
+/** Describes faults of the same kind and amount as one. */
+function merge(faults: Faults): Faults {
+  const [first, second] = faults;
+  if (first === undefined || second === undefined) return faults;
+  const { is, text } = first;
+  if (is === 'split') return [{ is, text: '', members: [] }];
+  if (is in messageActions) return [{ is, text, members: [] }];
+  if (is === 'cut' || is === 'slow') return [{ is, text, members: [], links: faults.flatMap(linksOf) }];
+  const members = new Set(faults.flatMap((fault) => fault.members));
+  return [{ is, text, members: [...members].sort(), variant: 'each' }];
+}
+
+function linksOf({ members: [from = 0, to = 0], variant }: ActionDescription): readonly (readonly [number, number])[] {
+  const link = [from, to] as const;
+  return variant === 'oneWay' ? [link] : [link, [to, from]];
 }

@@ -11,7 +11,8 @@ export const changes: typeof english = {
   ended: (line) => `“${line}”无法继续运行，已被页面结束。`,
   atLive: '现在',
   inPast: '当时',
-  action: (text) => text,
+  // A label reads as an order. It is kept for a start, whose confirmation would call it unfinished for good.
+  action: (label, _isLeader, done = label) => (done.startsWith('正在') ? label : done),
   leader: (name) => `Leader ${name}`,
   memberRequests: (member, added) => ({
     moveLeader: `将 Leader 转移给 ${member}`,

@@ -185,7 +185,8 @@ export const consoleHints: typeof english = {
     filtered: '有匹配的 key，但都不在指定的 revision 范围内。',
     ownStore: '串行化读直接读取节点的本地存储，数据可能是旧的。去掉 --consistency=s 即为线性一致读。',
   },
-  unknownAddress: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
+  unknownAddress: (address, members) =>
+    `没有节点监听 ${address}，可用的地址${members.length > 1 ? '有' : '是'} ${members.join('、')}。`,
   isolatedClient: (client) => rich`此客户端已断网，连不上任何节点。输入“${propose(`fault rejoin client ${client}`)}”可恢复。`,
   https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
   timeoutTooShort: (name, seconds) =>
@@ -197,7 +198,7 @@ export const consoleHints: typeof english = {
   deadline: (endpoint, seconds) => `${endpoint} 在 ${seconds} 秒内没有响应。`,
   outcome: {
     committed: '这次写入其实已经提交，只是客户端没有收到响应。',
-    lost: '这次写入已丢失，不会再提交。',
+    lost: '这次写入没有生效，以后也不会提交。',
     open: '单凭这个报错，无法判断这次写入是否生效。',
     none: '',
   },

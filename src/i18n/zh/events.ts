@@ -63,7 +63,7 @@ export const events: typeof english = {
     changes: (name, predicates) => `${name} ${predicates.join('，')}`,
     is: (role, term) => `当前是 ${ROLES[role]}（任期 ${term}）`,
     becomes: (role, term) => `成为 ${ROLES[role]}（任期 ${term}）`,
-    stepsDown: (term) => `退为 Follower（任期 ${term}）`,
+    stepsDown: (term) => `转为 Follower（任期 ${term}）`,
     movesTo: (term) => `进入任期 ${term}`,
     votesFor: (name) => `投票给 ${name}`,
     votesForItself: '投票给自己',

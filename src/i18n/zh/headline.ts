@@ -78,7 +78,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
   switch (news.type) {
     case 'command':
       if (news.isLost) return spaced`${whose(who)}${news.command} 请求已丢失，只能等到超时。`;
-      return spaced`${whose(who)}${news.command} 请求${{ yes: '正在处理', no: '暂时无法提交', uncertain: '还在等待响应' }[news.completes]}。`;
+      return spaced`${whose(who)}${news.command} 请求${{ yes: '正在处理中', no: '暂时无法提交', uncertain: '还在等待响应' }[news.completes]}。`;
     case 'waits':
       return spaced`${whose(who)}${news.command} 请求没能立即完成。`;
     case 'breach':
@@ -198,7 +198,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'joint':
       return `集群${tense('正在进行', '开始')}成员变更，需要新旧两个多数派都同意。`;
     case 'stopped':
-      return `${list(news.members)} ${news.isNoCrash ? tense('没有在运行', '停止了运行') : tense('已宕机', '宕机了')}。`;
+      return `${list(news.members)} ${news.isNoCrash ? tense('没有在运行', '已停止运行') : tense('已宕机', '宕机了')}。`;
     case 'paused':
       return `${list(news.members)} ${tense('已', '被')}挂起。`;
     case 'blocked':

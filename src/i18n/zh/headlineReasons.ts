@@ -13,7 +13,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
   const fsync = term(' fsync', '落盘');
   switch (reason.type) {
     case 'idle':
-      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}中任意 ${reason.tolerated} 个故障，集群仍可用。`;
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}中任意 ${reason.tolerated} 个出故障，集群仍然可用。`;
     case 'heartbeats':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
     case 'noHeartbeats':
@@ -21,7 +21,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'waitsForSync': {
       const { members, syncTime, others } = reason;
       const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';
-      if (others.length > 0) return `${list(members)} 在等${kind}${fsync}。另外，${faultClause(others)}。`;
+      if (others.length > 0) return `${list(members)} 在等${kind}${fsync}。此外还有故障：${faultClause(others)}。`;
       return `${list(members)} 在等${kind}${fsync}，其间发不出 Raft 消息，也无法应用条目。`;
     }
     case 'disk':
@@ -55,7 +55,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'votesLost':
       return votesLost(reason, term);
     case 'sawLaterTerm':
-      return `旧 Leader ${reason.old} 发现集群已进入任期 ${reason.term}，随即退为 Follower。`;
+      return `旧 Leader ${reason.old} 发现集群已进入任期 ${reason.term}，随即退位，成为 Follower。`;
     case 'checkQuorum':
       return `Leader 必须在一个${term('选举超时', '选举倒计时')}内收到多数派的响应。`;
     case 'gaveUp':
@@ -122,10 +122,10 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。若按图 2 响应，${reason.old} 就会退位`, `，所以 ${reason.old} 无从得知新任期`)}。`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${silent}${reason.isImminent ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
+      return `${silent}${reason.isImminent ? '，即将退位' : ''}。多数派已选出 ${reason.current}。`;
     }
     case 'learnsNewTerm':
-      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
+      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退位，成为 Follower。`;
     case 'hearsNoQuorum': {
       const silent =
         reason.sinceQuorumContact === 0 ? '' : `${reason.leader} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应。`;
@@ -143,13 +143,13 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'transfer':
       return `${reason.to} 的日志已追平，不等计时结束，直接发起任期 ${reason.term + 1} 的选举。`;
     case 'transferTimeout':
-      return `转移超过一个${term('选举超时', '倒计时')}还没完成，Leader 就会放弃。`;
+      return `如果在一个${term('选举超时', '倒计时')}内没能完成转移，Leader 就会放弃。`;
     case 'joint':
       return `${term('联合共识期间', '成员变更完成前')}，选举和提交都需要旧配置的 ${reason.old} 票和新配置的 ${reason.new} 票。`;
     case 'alarm':
       return reason.alarm === 'nospace'
-        ? '存储超出配额，仍可读取和删除。先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
-        : '节点间数据不一致，仍可读取。先修复或替换数据损坏的节点，再执行 alarm disarm。';
+        ? '存储已超出配额，但仍可读取和删除。请先用 del、compaction 和 defrag 释放空间，再执行 alarm disarm。'
+        : '节点间数据不一致，但仍可读取。请先修复或替换数据损坏的节点，再执行 alarm disarm。';
     case 'faults':
       return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
@@ -165,7 +165,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'commitStuck':
       return `无论收到多少确认，${reason.leader} 都只提交到条目 ${reason.index}。`;
     case 'unsafe':
-      return `已打开 ${reason.name}，通常的规则在这里不适用。`;
+      return `已打开不安全开关 ${reason.name}，Raft 的常规规则不再适用。`;
     default:
       return unreachable(reason);
   }
@@ -235,7 +235,7 @@ function describeTolerance(reason: Reason<'faultTolerance'>): string {
   }
   return running === needed
     ? `${quorum}，目前 ${running} 个在运行，再少一个就无法提交。`
-    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐了。`;
+    : `${quorum}，只要 ${list(reason.critical)} ${reason.critical.length > 1 ? '中有一个' : ''}出故障就凑不齐了。`;
 }
 
 function votes({ candidate, needed, have, side, votesInFlight, unaware }: Reason<'votes'>): string {

@@ -2,10 +2,14 @@
 
 import type { quorum as english } from '../en/quorum.ts';
 import { describeFaults } from './activeFaults.ts';
+import { spaced } from './clientName.ts';
 import { list, snapshotNeed, splitVotes } from './headlineReasons.ts';
 
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
+const OTHER_REQUEST = '请求';
+/** A command is followed by a space, and the Chinese word by none. */
+const subject = (call: string) => (call === OTHER_REQUEST ? call : `${call} `);
 const OFFLINE = { unreachable: '失联', blocked: '等待 fsync', paused: '已挂起', stopped: '没有在运行', joining: '未启动' };
 
 export const quorum: typeof english = {
@@ -58,8 +62,8 @@ export const quorum: typeof english = {
   moreDisks: (more, onDisk) => `${onDisk === 0 ? '需要' : '还差'} ${more} 个节点落盘。`,
   moreAcks: (more) => `还差 ${more} 个确认。`,
   sentWhy: (leader, names) => `${leader} 已向 ${list(names)} 发出 AppendEntries。Follower 先落盘，再确认。`,
-  writingWhy: (names) => `${list(names)} 正在落盘，因为确认过的条目在宕机后也不能丢。`,
-  acksInFlightWhy: (names) => `${list(names)} 已落盘，确认正在返回。`,
+  writingWhy: (names) => `${list(names)} 正在落盘，之后才会确认，以免宕机时丢失已确认的条目。`,
+  acksInFlightWhy: (names) => `${list(names)} 已落盘，确认消息还在路上。`,
   stoppedOnLinkWhy: (leader, names) => `网络故障使 ${leader} 的 AppendEntries 无法送达 ${names.join('、')}。`,
   waitingWhy: (leader) => `${leader} 会不断重试，直到 Follower 确认。`,
   tooFew: '可达的节点不够。',
@@ -93,30 +97,31 @@ export const quorum: typeof english = {
   waitsForDisk: '要等 fsync 返回，才能凑齐多数派。',
   noElection: '选不出 Leader',
   faults: describeFaults,
-  callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派才能完成${ends ? '，等不到就会超时' : ''}。`,
+  callWaits: (call, asked, ends) =>
+    `${call === OTHER_REQUEST ? '这个请求' : `“${call}”`}要等 ${asked} 连上多数派才能完成${ends ? '，否则会超时' : ''}。`,
 
   conflict: (index) => `索引 ${index} 处日志冲突`,
-  conflictEntry: (what, term) => `${what}（任期 ${term}）：`,
+  conflictEntry: (what, term) => spaced`任期 ${term} 的${what}`,
   conflictCommitted: '已提交。',
-  conflictDisks: (disks) => `${disks} 个节点已落盘。`,
-  fateIsland: (island) => `分区 ${island} 不是多数派，该索引已提交了另一个条目。`,
+  conflictDisks: (disks) => (disks === 0 ? '还没有落盘。' : `已在 ${disks} 个节点落盘。`),
+  fateIsland: (island) => `但分区 ${island} 凑不齐多数派，而集群已在该索引提交了另一个条目。`,
   fateNext: '这个条目会被已提交的条目覆盖。',
   fateWiped: '这个条目本已提交，但有节点的数据被清空，新 Leader 的日志里没有这一条。',
-  fateReplaced: '该索引已提交了另一个条目。',
+  fateReplaced: '但集群已在该索引提交了另一个条目。',
   fateOpen: '保留还是被覆盖，取决于下一任 Leader 是谁。',
   fateLost: '持有这个条目的节点日志太旧，都无法当选。',
   fateLeads: (leader) => `Leader ${leader} 有这个条目，但尚未提交。`,
   fateSafe: '可能当选的节点都有这个条目。',
   fateOverwrittenByLeader: (leader) => `Leader ${leader} 没有这个条目。`,
-  winsNext: (names) => `${list(names)} 上冲突的条目会被覆盖。`,
+  winsNext: (names) => `${list(names)} 上与之冲突的条目会被覆盖。`,
   winsIfReached: (names) => `要先复制到 ${list(names)}，才能覆盖冲突的条目。`,
 
-  stuck: (call) => `${call} 还在等待`,
+  stuck: (call) => `${subject(call)}还在等待`,
   stuckBold: (name) => `${name} 无法提交这个条目。`,
 
-  lost: (call) => `${call} 已丢失`,
+  lost: (call) => `${subject(call)}已丢失`,
 
-  read: (call) => `${call} 在等 ReadIndex`,
+  read: (call) => `${subject(call)}在等 ReadIndex`,
   readAsks: (member, leader) => `${member} 向 ${leader} 查询 commit index。`,
   readAsksWhy: 'Follower 可能落后，只有 Leader 知道最新的 commit index。',
   readConfirms: (leader) => `${leader} 先确认自己仍是 Leader。`,
@@ -156,9 +161,9 @@ export const quorum: typeof english = {
       : `${voters} 个${nodes(hasLearners)}中有 ${applied} 个已应用条目 ${index}`,
   idleEmpty: '还没有已提交的条目',
   faultTolerance: (tolerated, hasLearners) =>
-    tolerated === 0 ? '不能再有节点故障了。' : `可容忍任意 ${tolerated} 个${nodes(hasLearners)}故障。`,
+    tolerated === 0 ? '已无法再容忍节点故障。' : `可容忍任意 ${tolerated} 个${nodes(hasLearners)}故障。`,
   faultToleranceWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
-  noFaultToleranceWhy: (critical) => `${list(critical)} ${critical.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
+  noFaultToleranceWhy: (critical) => `只要 ${list(critical)} ${critical.length > 1 ? '中有一个' : ''}出故障，就凑不齐多数派。`,
 
-  otherRequest: '请求',
+  otherRequest: OTHER_REQUEST,
 };

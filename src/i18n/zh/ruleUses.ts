@@ -34,7 +34,7 @@ export function count({ tally, config }: VoteCount, isPreVote: boolean, name: Na
   const counted = (all: readonly number[], noun: string) =>
     `${all.length} ${noun}${all.length > 0 ? `（${members(all, name)}）` : ''}`;
   const rejections = tally.rejected.length === 0 ? '' : `和 ${counted(tally.rejected, '张反对票')}`;
-  return `共得到 ${counted(tally.granted, `张${voteNoun(isPreVote)}`)}${rejections}，${quorum(config)}`;
+  return `共得到 ${counted(tally.granted, `张${voteNoun(isPreVote)}`)}${rejections}，而${quorum(config)}`;
 }
 
 /** @param refusal what the member did if the term is older */
@@ -142,8 +142,8 @@ export const ruleUses: RuleUseTexts = {
     if (staysLeader) return [`仍是 Leader：任期 ${term}`, `${saw}，从任期 ${currentTerm} 进入任期 ${term}，却没有退位${kept}。`];
     if (role === 'StateFollower') return [`进入任期 ${term}`, `${saw}，于是从任期 ${currentTerm} 进入任期 ${term}${kept}。`];
     return [
-      `退为 Follower：任期 ${term}`,
-      `${saw}，于是从任期 ${currentTerm} 的 ${ROLE_NAMES[role]} 退为任期 ${term} 的 Follower${kept}。`,
+      `转为 Follower：任期 ${term}`,
+      `${saw}，于是从任期 ${currentTerm} 的 ${ROLE_NAMES[role]} 转为任期 ${term} 的 Follower${kept}。`,
     ];
   },
   followerTimeout: timeout,
@@ -269,7 +269,7 @@ export const ruleUses: RuleUseTexts = {
   noOp: ({ entry }, { self }) => ['追加空条目', `${self} 在${position(entry)}追加了一个空条目，之前的条目会随这个空条目一起提交。`],
   campaignLost: (use, { self, name }) => [
     '竞选失败',
-    `${self} ${count(use, use.isPreVote, name)}，已不可能赢得${use.isPreVote ? ' PreVote' : '选举'}，于是退回 Follower。`,
+    `${self} ${count(use, use.isPreVote, name)}。由于已不可能赢得${use.isPreVote ? ' PreVote' : '选举'}，${self} 变回了 Follower。`,
   ],
   separateHeartbeats: (use, { self, name }) => {
     if (use.step === 'received')
@@ -289,7 +289,7 @@ export const ruleUses: RuleUseTexts = {
     if (use.step === 'checked')
       return [
         use.hasQuorum ? '仍有多数派' : '退位：失去多数派',
-        `CheckQuorum 发现最近一个选举超时内${use.hasQuorum ? '' : '只'}有 ${members(use.active, name)} 活跃，${quorum(use.config)}，所以 ${self} ${use.hasQuorum ? '继续担任 Leader' : '主动退为 Follower'}。`,
+        `CheckQuorum 发现最近一个选举超时内${use.hasQuorum ? '' : '只'}有 ${members(use.active, name)} 活跃，而${quorum(use.config)}，所以 ${self} ${use.hasQuorum ? '继续担任 Leader' : '主动退位'}。`,
       ];
     const { leader, heardAgo, minTimeout } = use;
     const limit =

@@ -62,9 +62,9 @@ export const whyEvents: SentenceTable<EventReason> = {
         `${who} 发生 panic。`,
         '该节点的日志不再满足 Raft 的假设。删除数据目录、强制建立新集群或打开不安全开关都可能导致这种情况。',
       ],
-      alreadyBootstrapped: [failed('其他节点却报告它曾经运行过')],
+      alreadyBootstrapped: [failed('其他节点却报告该节点已经运行过')],
       noPeers: [failed('又没能从其他节点取得节点列表')],
-      notListed: [failed('节点列表里也没有它')],
+      notListed: [failed('节点列表里也没有该节点')],
     } as const;
     return sentences[how];
   },
@@ -123,7 +123,7 @@ export const whyEvents: SentenceTable<EventReason> = {
     `${name(member)} 把任期 ${term} 的选票投给 ${name(candidate)}，并记录下来。`,
   ],
   leaderRemoved: ({ member, term }, { name }) => [
-    `任期 ${term} 的 Leader ${name(member)} 主动退为 Follower。`,
+    `任期 ${term} 的 Leader ${name(member)} 主动退位，成为 Follower。`,
     `新配置生效后，${name(member)} 不再是投票节点。`,
   ],
   startsAsFollower: ({ member, term }, { name }) => [

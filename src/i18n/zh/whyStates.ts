@@ -55,7 +55,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${w.name(member)} 能连上 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，其中包括自己' : ''}，${quorum(reached)}。`,
     '每次选举和每次提交都需要多数派。',
   ],
-  faultInEffect: ({ action, since }, w) => [`故障“${w.action(action)}”从 ${w.clock(since)} 起生效。`],
+  faultInEffect: ({ action, since }, w) => [`${w.action(action)}（${w.clock(since)}），这项故障一直没有解除。`],
   repeatedTimeouts: ({ member, count, until, term, lastTerm }, { name, clock }) => [
     `到 ${clock(until)} 为止，${name(member)} 连续 ${count} 次选举超时${lastTerm > term ? `，任期从 ${term} 起每竞选一次就加 1` : ''}。`,
   ],
@@ -107,7 +107,7 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)} 是任期 ${leaderTerm} 的 Leader，但第一个未提交的条目（索引 ${index}）属于任期 ${term}。`,
   ],
   committedWithLater: ({ index, term, by }) => [
-    `提交条目 ${by.index} 时，它之前的条目一并提交，其中包括条目 ${index}。`,
+    `提交条目 ${by.index} 时，之前的条目也一并提交，其中包括条目 ${index}。`,
     term < by.term ? `条目 ${index} 属于之前的任期 ${term}，只能这样间接提交。` : '',
   ],
   notOnLeader: ({ leader, leaderTerm, index, term }, { name }) => [

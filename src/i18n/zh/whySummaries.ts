@@ -37,7 +37,7 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     'Leader 先向多数派确认了自己的身份。',
     '节点以 Leader 的 commit index 作为 read index，应用到这个位置后才读取本地存储。',
   ],
-  retriesEndpoints: ['客户端只连接指定给它的 endpoint，不管其他节点是否在运行。', '连不上就一直重试，直到超时。'],
+  retriesEndpoints: ['客户端只连接指定的 endpoint，不管其他节点是否在运行。', '连不上就一直重试，直到超时。'],
   pauseLooksSlow: ['被挂起的进程不会断开连接，看起来只是很慢。', '请求会一直在那里排队。'],
   countsAllVoters: ['多数派按全部投票节点计算，没有响应的也算在内。', '节点分不清宕机和断网，而两组节点绝不能各自提交。'],
   awaitsTimeout: [
@@ -45,13 +45,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     '超时通常各不相同，先到期的节点就能抢先当选。',
   ],
   followsHeartbeat: [
-    '即使节点没有响应，Leader 也会一直向它发送心跳。',
+    '即使节点没有响应，Leader 也会照常发送心跳。',
     '只要没见过更高的任期，节点一收到 Leader 的消息就会承认这个 Leader。',
   ],
-  higherTermWins: [
-    '更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。',
-    '所以 Leader 一见到更高的任期就退为 Follower。',
-  ],
+  higherTermWins: ['更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。', '所以 Leader 一见到更高的任期就会退位。'],
 };
 
 export const whySummaries: SentenceTable<SummaryReason> = {
@@ -62,7 +59,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   },
   lacksMajority: ({ stored }) => [
     `条目要在多数派上落盘后才能提交，${stored.limiting.side ? `而${quorum(stored)}` : `也就是 ${stored.limiting.voters} 个节点中至少 ${stored.limiting.needed} 个`}。`,
-    '在此之前，没有这个条目的节点仍可能当选，并把它覆盖掉。',
+    '在此之前，没有这个条目的节点仍可能当选，并覆盖这个条目。',
   ],
   neverCommitted({ wasOnMajority, isOverwritten }) {
     if (wasOnMajority)

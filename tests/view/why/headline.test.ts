@@ -231,7 +231,7 @@ it('mentions no login for a request that waits for its member to start', () => {
     cluster,
     { type: 'command', command: 'get', completes: 'uncertain' },
     /yet to apply its own start-up entry/,
-    /应用自己的节点信息条目，/,
+    /尚未就绪，因为启动后还没能通过 Raft 发布自身信息/,
   );
 });
 
