@@ -117,7 +117,7 @@ test('too few members run, or are connected', () => {
   const frame = play(10, { type: 'crash', member: 2 });
   expect(verdict(frame)).toBe('certain: A majority is 2 of 3, but only 1 is running.');
   const obstacle = electionObstacleOf(frame);
-  expect(obstacle && inChinese(obstacle, false)).toBe('3 个节点的多数派是 2 个，但只有 1 个在运行。');
+  expect(obstacle && inChinese(obstacle, false)).toBe('3 个节点中要有 2 个才能凑齐多数派，但只有 1 个在运行。');
 });
 
 test('a learner does not make up for a stopped voter', () => {

@@ -168,7 +168,7 @@ test.each<Action>([
   const { play, page } = scene(4, 43, 'etcd');
   play(8000, crash(1), fault);
   expect(page()).toMatch(/No fault tolerance\. The quorum is lost if n2, n3 or n4 fails/);
-  expect(page(zh)).toContain('n2、n3、n4 中任何一个故障');
+  expect(page(zh)).toContain('n2、n3、n4 中有一个出故障');
 });
 
 test.each([3, 5])('a candidate among %i saves its own vote before it counts', (members) => {

@@ -85,19 +85,19 @@ it.each<[string, Fault[], string]>([
 });
 
 it.each([
-  ['1,2,3', 'on all links among n1, n2 and n3', ' n1、n2、n3 之间的所有'],
+  ['1,2,3', 'on all links among n1, n2 and n3', ' n1、n2、n3 之间的'],
   ['all', 'on all links', '所有链路上的'],
-  ['1-2,3 2>3', 'on n1 – n2, n3; n2 → n3', ' n1 与 n2、n3 之间以及 n2 发往 n3 的所有'],
-  ['1>3,4,5', 'on n1 → n3, n4, n5', ' n1 发往 n3、n4、n5 的所有'],
-  ['3,4>1', 'on n3, n4 → n1', ' n3、n4 发往 n1 的所有'],
-  ['1-2,3', 'on n1 – n2, n3', ' n1 与 n2、n3 之间的所有'],
-  ['1-2 4-5', 'on n1 – n2; n4 – n5', ' n1 与 n2 之间以及 n4 与 n5 之间的所有'],
-  ['1-2,3,4,5,6,7,8,9', 'on links of n1', ' n1 收发的所有'],
-  ['1-2', 'on n1–n2', ' n1 与 n2 之间的所有'],
+  ['1-2,3 2>3', 'on n1 – n2, n3; n2 → n3', '多条链路上的'],
+  ['1>3,4,5', 'on n1 → n3, n4, n5', ' n1 发往 n3、n4、n5 的'],
+  ['3,4>1', 'on n3, n4 → n1', ' n3、n4 发往 n1 的'],
+  ['1-2,3', 'on n1 – n2, n3', ' n1 与 n2、n3 之间的'],
+  ['1-2 4-5', 'on n1 – n2; n4 – n5', '多条链路上的'],
+  ['1-2,3,4,5,6,7,8,9', 'on links of n1', ' n1 收发的'],
+  ['1-2', 'on n1–n2', ' n1 与 n2 之间的'],
 ])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {
   const description = describeFault({ type: 'hold', message: 'MsgApp', links: linksIn(links) ?? [] });
   const said = [ENGLISH, zh].map((messages) => formatAction(messages, description).done);
-  expect(said).toEqual([`Holding every MsgApp ${english}`, `扣留${chinese} MsgApp`]);
+  expect(said).toEqual([`Holding every MsgApp ${english}`, `开始扣留${chinese} MsgApp`]);
 });
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {

@@ -127,9 +127,9 @@ function repair(
   active: string,
   all: readonly ActionDescription[],
 ): string {
-  const disks = all.filter(({ is }) => is.startsWith('disk')).flatMap(({ members }) => members.map(memberName));
-  if (fault.startsWith('disk')) return `修复 ${disks.join('、')} 的磁盘`;
-  if (fault === 'clockRate' || fault === 'clockJump') return `校正 ${names[0]} 的时钟`;
+  const ownersOf = (part: string) => all.flatMap(({ is, members }) => (is.startsWith(part) ? members.map(memberName) : []));
+  if (fault.startsWith('disk')) return `修复 ${ownersOf('disk').join('、')} 的磁盘`;
+  if (fault.startsWith('clock')) return `校正 ${ownersOf('clock').join('、')} 的时钟`;
   if (fault === 'isolate') return `解除对 ${names[0]} 的隔离`;
   if (fault === 'cut' && names.length > 0) return `修复 ${names.join(' 与 ')} 之间的链路`;
   return REPAIRS[fault] ?? `撤销“${active}”`;

@@ -120,7 +120,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
         news.learners.length > 0 && `${list(news.learners)} 成为 Learner`,
         news.removed.length > 0 && `${list(news.removed)} 被移除`,
       ];
-      return `${parts.filter(Boolean).join('，')}，多数派变为 ${news.voters} 个节点中的 ${news.needed} 个。`;
+      const quorum = news.voters === 1 ? '集群只有 1 个投票节点' : `多数派变为 ${news.voters} 个节点中的 ${news.needed} 个`;
+      return `${parts.filter(Boolean).join('，')}，${quorum}。`;
     }
     case 'follows':
       if (news.arrival === 'otherLeader') return `${list(news.members)} 改为跟随 ${news.leader}。`;

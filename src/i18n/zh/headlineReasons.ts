@@ -55,7 +55,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'votesLost':
       return votesLost(reason, term);
     case 'sawLaterTerm':
-      return `旧 Leader ${reason.old} 发现集群已进入任期 ${reason.term}，随即退位，成为 Follower。`;
+      return `旧 Leader ${reason.old} 发现集群已进入任期 ${reason.term}，随即转为 Follower。`;
     case 'checkQuorum':
       return `Leader 必须在一个${term('选举超时', '选举倒计时')}内收到多数派的响应。`;
     case 'gaveUp':
@@ -122,10 +122,10 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         return `${list(reason.ignoredBy)} 不响应 ${reason.old} 的旧任期消息${term(`。若按图 2 响应，${reason.old} 就会退位`, `，所以 ${reason.old} 无从得知新任期`)}。`;
       if (reason.sinceQuorumContact === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应`;
-      return `${silent}${reason.isImminent ? '，即将退位' : ''}。多数派已选出 ${reason.current}。`;
+      return `${silent}${reason.isImminent ? '，即将转为 Follower' : ''}。多数派已选出 ${reason.current}。`;
     }
     case 'learnsNewTerm':
-      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退位，成为 Follower。`;
+      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即转为 Follower。`;
     case 'hearsNoQuorum': {
       const silent =
         reason.sinceQuorumContact === 0 ? '' : `${reason.leader} 已有 ${seconds(reason.sinceQuorumContact)}没收到多数派的响应。`;

@@ -48,7 +48,8 @@ export const quorum: typeof english = {
   },
   propagation: { applied: '已应用', committed: '已提交', behind: '还不知道', ...OFFLINE },
 
-  commit: (index, needed, voters, hasLearners) => `条目 ${index} 需要 ${voters} 个${nodes(hasLearners)}中的 ${needed} 个确认`,
+  commit: (index, needed, voters, hasLearners) =>
+    `条目 ${index} 需要 ${voters} 个${nodes(hasLearners)}${needed < voters ? `中的 ${needed} 个` : voters > 1 ? '全部' : ''}确认`,
   commitJoint: (index) => `条目 ${index} 需要新旧两个多数派都确认`,
   nextAck: '再收到一个确认即可提交。',
   nextAckWhy: (leader, from, index, asked) => {

@@ -48,7 +48,10 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     '即使节点没有响应，Leader 也会照常发送心跳。',
     '只要没见过更高的任期，节点一收到 Leader 的消息就会承认这个 Leader。',
   ],
-  higherTermWins: ['更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。', '所以 Leader 一见到更高的任期就会退位。'],
+  higherTermWins: [
+    '更高的任期说明新的选举已经开始，参与投票的节点不再接受旧 Leader。',
+    '所以 Leader 一见到更高的任期就转为 Follower。',
+  ],
 };
 
 export const whySummaries: SentenceTable<SummaryReason> = {

@@ -68,7 +68,7 @@ test.each([
     'Stopped dropping messages and holding MsgApp on all links',
     '不再丢弃所有链路上的消息，也不再扣留 MsgApp',
   ],
-  ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有可解除的丢弃或扣留故障'],
+  ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有相应的丢弃或扣留故障，无需解除'],
 ])('a release says which faults it ends: %s', async (script, english, chinese) => {
   const page = await pageAfter(script);
   for (const place of ['echo', 'headline', 'row']) expect(page).toContain(`${place}: ${english}`);
