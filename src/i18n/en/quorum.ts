@@ -116,9 +116,9 @@ export const quorum = {
     `${call} waits until ${responder} is part of a quorum${hasTimeout ? ' or the client times out' : ''}.`,
 
   conflict: (index: number) => `Log conflict at index ${index}`,
-  conflictEntry: (what: string, term: number) => `${what}, term ${term}:`,
-  conflictCommitted: 'committed.',
-  conflictDisks: (disks: number) => `on ${plural(disks, 'disk')}.`,
+  /** `disks` is undefined for a committed entry. */
+  conflictEntry: (what: string, term: number, disks: number | undefined) =>
+    `${what}, term ${term}: ${disks === undefined ? 'committed' : `on ${plural(disks, 'disk')}`}.`,
   fateIsland: (island: string) => `Group ${island} has no quorum, and another entry is committed here.`,
   fateNext: 'The committed entry will overwrite it.',
   fateWiped: 'It was committed, but after a wipe a leader was elected without it.',

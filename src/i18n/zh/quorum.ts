@@ -102,9 +102,10 @@ export const quorum: typeof english = {
     `${call === OTHER_REQUEST ? '这个请求' : `“${call}”`}要等 ${asked} 连上多数派才能完成${ends ? '，否则会超时' : ''}。`,
 
   conflict: (index) => `索引 ${index} 处日志冲突`,
-  conflictEntry: (what, term) => spaced`任期 ${term} 的${what}`,
-  conflictCommitted: '已提交。',
-  conflictDisks: (disks) => (disks === 0 ? '还没有落盘。' : `已在 ${disks} 个节点落盘。`),
+  conflictEntry(what, term, disks) {
+    if (disks === undefined) return spaced`任期 ${term} 的${what}已提交。`;
+    return disks === 0 ? spaced`任期 ${term} 的${what}还没有落盘。` : spaced`任期 ${term} 的${what}已在 ${disks} 个节点落盘。`;
+  },
   fateIsland: (island) => `但分区 ${island} 凑不齐多数派，而集群已在该索引提交了另一个条目。`,
   fateNext: '这个条目会被已提交的条目覆盖。',
   fateWiped: '这个条目本已提交，但有节点的数据被清空，新 Leader 的日志里没有这一条。',

@@ -48,9 +48,7 @@ function ConflictRow({ version, overwritten, needed, leader, messages }: Conflic
         term={entry.term}
         label={messages.dots(onDisk, needed)}
       />
-      <CardText
-        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(version.disks)}`}
-      >
+      <CardText bold={messages.conflictEntry(entryName, entry.term, fate === 'committed' ? undefined : version.disks)}>
         <span className={styles.fate} translate="yes">
           {describeFate(version, overwritten, leader, messages)}
         </span>

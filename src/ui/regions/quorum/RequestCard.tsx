@@ -22,13 +22,14 @@ export function RequestCard({ fact, messages }: FactProps<'request'>) {
   const isAbsent = state.type === 'notRunning' || state.type === 'readBlocked';
   // The state of a request at an absent member has named that obstacle already.
   const obstacle = isAbsent && diagnosis.obstacle?.type !== 'removed' ? undefined : diagnosis.obstacle;
-  const cause = formatDiagnosis(all, { ...diagnosis, obstacle, advice, request: undefined }, false);
   const { kind } = fact.call;
   const isWrite = kind === 'put' || kind === 'delete' || kind === 'txn';
   const outlook = isWrite ? all.diagnoses.pendingWrite[fact.outcome] : kind === 'get' && all.diagnoses.afterRead;
+  const outcome = (!isAbsent && obstacle?.type !== 'fsync' && outlook) || '';
+  const cause = formatDiagnosis(all, { ...diagnosis, obstacle, advice, request: undefined }, false, outcome);
   return (
     <QuorumCard hasUserData title={messages.stuck(call)} count={obstacle?.type === 'quorum' ? obstacle : undefined}>
-      <CardText bold={sentence} sentences={[cause, !isAbsent && obstacle?.type !== 'fsync' && outlook]} />
+      <CardText bold={sentence} sentences={[cause]} />
     </QuorumCard>
   );
 }
