@@ -43,7 +43,7 @@ import type { ProgramsInView } from './programsInView.ts';
 import { resumeSessions } from './resumeSessions.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
 import { endpointsOf, exportedMember, isCustomized, otherMember } from './sessionMembers.ts';
-import { arrangeSides, hasSideConsoles, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
+import { arrangeSides, hasSideConsoles, isFirstPaneRight, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
@@ -157,8 +157,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
     };
 
     /** The session for one of the opposing sides of a partition, connected to a member there. */
-    const sessionOn = (side: Island, taken?: number): number => {
-      const tab = reusableSession(get(), side, taken) ?? append(endpointOn(side));
+    const sessionOn = (side: Island, isRight: boolean, taken?: number): number => {
+      const tab = reusableSession(get(), side, isRight, taken) ?? append(endpointOn(side));
       if (isIdle(tab)) get().setMember(tab.client, endpointOn(side));
       return tab.client;
     };
@@ -311,9 +311,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       openSides: () => {
         const sides = opposingSides(run.drawnFrame());
         if (sides === undefined) return;
-        const first = sessionOn(sides[0]);
-        const second = sessionOn(sides[1], first);
-        set(arrangeSides(run.drawnFrame(), get().tabs, [first, second], options.canSplit()));
+        const showsBothSides = options.canSplit();
+        const isFirstRight = isFirstPaneRight(run.drawnFrame(), get(), showsBothSides);
+        const first = sessionOn(sides[0], isFirstRight);
+        const second = sessionOn(sides[1], !isFirstRight, first);
+        set(arrangeSides(run.drawnFrame(), get().tabs, [first, second], { isFirstRight, showsBothSides }));
         get().setOpen(true);
       },
       unsplit: () => {

@@ -14,37 +14,61 @@ const POLL_INTERVAL = 20_000;
 
 const WRITE = /^\s*(etcdctl\s+)?(put|del)\s/;
 
-/** Whether the two sessions are open, still on the two sides, and in the same order as those on the stage. */
+/** Whether the two sessions are open, and still on the two sides. While both are idle, they must be in the order of the stage. */
 export function hasSideConsoles(frame: Frame, { sides, tabs, panes }: Consoles): boolean {
-  const members = sides.map((client) => tabs.find((tab) => tab.client === client)?.member ?? 0);
-  const isInOrder = panes.at(isFirstSideRight(frame) ? -1 : 0)?.clients.includes(sides[0] ?? 0) === true;
-  return isInOrder && opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
+  const own = sides.map((client) => tabs.find((tab) => tab.client === client));
+  if (opposingSides(frame)?.every((side, at) => side.members.includes(own[at]?.member ?? 0)) !== true) return false;
+  const [first, second] = sides.map((client) => panes.findIndex(({ clients }) => clients.includes(client)));
+  const isInOrder = first === Number(isFirstSideRight(frame));
+  return first !== second && (isInOrder || own.some((tab) => tab !== undefined && !isIdle(tab)));
 }
 
 /**
- * The existing session, other than `taken`, to show for a side: one whose command waits there, or else an idle one. An endless
- * command, such as a watch, does not count, because the side would never get a prompt.
+ * The session whose command waits on a side, preferably the active one. An endless command, such as a watch, does not count,
+ * because the side would never get a prompt.
  */
-export function reusableSession({ tabs, active }: Consoles, side: Island, taken?: number): ConsoleTab | undefined {
-  const usable = tabs.filter((tab) => tab.client !== taken && !isBlocked(tab));
-  const waiting = usable.filter((tab) => !isIdle(tab) && side.members.includes(tab.member));
-  if (waiting.length > 0) return waiting.find(({ client }) => client === active) ?? waiting[0];
-  const idle = usable.filter(isIdle);
-  return idle.find(({ member }) => member === endpointOn(side)) ?? idle[0];
+function waitingSession({ tabs, active }: Consoles, side: Island): ConsoleTab | undefined {
+  const waiting = tabs.filter((tab) => !isIdle(tab) && !isBlocked(tab) && side.members.includes(tab.member));
+  return waiting.find(({ client }) => client === active) ?? waiting[0];
+}
+
+/** Whether the first side gets the right pane. The order is that of the stage, unless a waiting command would change panes. */
+export function isFirstPaneRight(frame: Frame, consoles: Consoles, showsBothSides: boolean): boolean {
+  const right = showsBothSides ? consoles.panes[1] : undefined;
+  const [first, second] = opposingSides(frame)?.map((side) => waitingSession(consoles, side)) ?? [];
+  if (right !== undefined && first !== undefined) return right.clients.includes(first.client);
+  if (right !== undefined && second !== undefined) return !right.clients.includes(second.client);
+  return isFirstSideRight(frame);
 }
 
 /**
- * Orders the two sessions as on the stage, and activates an idle one. If only one is visible, it prefers a waiting command. Each
- * other session joins the pane of its member's side.
+ * The existing session, other than `taken`, to show for a side: one whose command waits there, or else an idle one. A split console
+ * keeps each visible session in its pane.
+ */
+export function reusableSession(consoles: Consoles, side: Island, isRight: boolean, taken?: number): ConsoleTab | undefined {
+  const shown = consoles.panes.length > 1 ? consoles.panes.map((pane) => pane.shown) : [];
+  const [own, other] = isRight ? shown.toReversed() : shown;
+  const idle = consoles.tabs.filter((tab) => isIdle(tab) && tab.client !== taken && tab.client !== other);
+  return (
+    waitingSession(consoles, side) ??
+    idle.find(({ client }) => client === own) ??
+    idle.find(({ member }) => member === endpointOn(side)) ??
+    idle[0]
+  );
+}
+
+/**
+ * Gives each of the two sessions a pane, and activates an idle one. If only one is visible, it prefers a waiting command. Each other
+ * session joins the pane of its member's side.
  */
 export function arrangeSides(
   frame: Frame,
   tabs: readonly ConsoleTab[],
   sides: readonly [number, number],
-  showsBothSides: boolean,
+  { isFirstRight, showsBothSides }: { readonly isFirstRight: boolean; readonly showsBothSides: boolean },
 ): Pick<Consoles, 'sides' | 'panes' | 'active'> {
   const [first, second] = sides;
-  const [left, right] = isFirstSideRight(frame) ? [second, first] : [first, second];
+  const [left, right] = isFirstRight ? [second, first] : [first, second];
   const rightMember = tabs.find(({ client }) => client === right)?.member ?? 0;
   const rightMembers = sideOf(frame, rightMember)?.members ?? [];
   const isRight = ({ client, member }: ConsoleTab) => client === right || (client !== left && rightMembers.includes(member));

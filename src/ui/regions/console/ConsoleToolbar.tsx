@@ -45,12 +45,13 @@ export function ConsoleToolbar({
     onToggleOpen?.();
   }
 
+  const sidesName = hasManySides ? messages.twoOfSidesShort : messages.sidesShort;
   const sidesTitle = hasManySides ? messages.twoOfSides : messages.sides;
   const sides = onOpenSides && {
     id: 'sides',
-    // The tabs of an open console can scroll instead, unless it has only half the width.
-    hideAt: open && !isSplit ? undefined : 7,
-    menuItems: () => [plainItem('sides', sidesTitle, onOpenSides)],
+    // The tabs of an open console can scroll instead.
+    hideAt: open ? undefined : 7,
+    menuItems: () => [plainItem('sides', sidesName, onOpenSides)],
     content: (
       <Button
         kind={isTouch ? 'primary' : 'quiet'}
@@ -59,7 +60,7 @@ export function ConsoleToolbar({
         title={sidesTitle}
         onClick={onOpenSides}
       >
-        {hasManySides ? messages.twoOfSidesShort : messages.sidesShort}
+        {sidesName}
       </Button>
     ),
   };
