@@ -56,6 +56,8 @@ export { explain, type HeadlineOptions } from './explainHeadline.ts';
 export { isCurrent, isLatest, isOnlyWaiting } from './facts/currentDemo.ts';
 export { type ElectionObstacle, electionObstacleOf } from './facts/electionObstacle.ts';
 export { committedTerm, fateOf, isReplaced, revisionOfEntry } from './facts/fate.ts';
+export { type MissedLeader, missedLeaderOf } from './facts/formerLeader.ts';
+export { lateOutcomeAt } from './facts/lateOutcome.ts';
 export {
   actsAsLeader,
   expiringTimers,

@@ -24,6 +24,9 @@ export const console = {
   clientAt: (client: string) => `${client} at `,
   onSide: (letter: string) => `, side ${letter}`,
   postponed: 'Runs once this side has a leader, or on Enter.',
+  /** The button follows this sentence. */
+  steppedDown: (member: string) => `${member} has stepped down. `,
+  sendEarlier: 'Send before that, in a branch',
   clockWaits: 'Clock waits for you',
   panes: { left: 'Left console', right: 'Right console' },
   add: 'New console',

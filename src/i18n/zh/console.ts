@@ -28,6 +28,8 @@ export const console: typeof english = {
   clientAt: (client) => `${client} · `,
   onSide: (letter) => `，${letter} 侧`,
   postponed: '本侧选出 Leader 后执行，回车立即执行',
+  steppedDown: (member) => `${member} 已经退位。`,
+  sendEarlier: '新建分支，在退位前发送',
   clockWaits: '输入时暂停',
   close: (name) => `关闭 ${name}`,
   endpoint: (member) => `已连接 ${member}，点击切换节点`,

@@ -168,6 +168,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
                   />
                 )
               }
+              hasWideToolbar={offersSides && isSplit && side === 'right'}
               onPick={() => requestAnimationFrame(focusInput)}
               onMoveQueue={
                 atLive && isBlocked(tab) && tab.session.queue.length > 0

@@ -3,7 +3,7 @@
  * page.
  */
 
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useState } from 'react';
+import { type FocusEvent, type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual, memberName } from '../../../base/index.ts';
 import {
@@ -21,22 +21,25 @@ import wholeLines from '../../components/wholeLines.module.css';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
+import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { isKeyboardFocus } from '../../core/focusOrigin.ts';
 import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { InspectButton } from './InspectButton.tsx';
+import { currentLinesOf } from './output/currentLines.ts';
 import { HintText, type SessionHintLine } from './output/HintText.tsx';
 import { OutputTable } from './output/OutputTable.tsx';
 import { groupTables } from './output/outputTables.ts';
 import { landmarksOf } from './output/restingPosition.ts';
 import styles from './output/Scrollback.module.css';
-import { isDiagnostic, ScrollbackLine } from './output/ScrollbackLine.tsx';
-import { transcriptOf } from './output/transcript.ts';
+import { isFoldable, ScrollbackLine } from './output/ScrollbackLine.tsx';
+import { isHintLine, transcriptOf } from './output/transcript.ts';
 import type { OutputScroll } from './output/useOutputScroll.ts';
 import { hasSelectedText } from './terminalKeys.ts';
 import { TxnFormOffer } from './txnForm/TxnFormOffer.tsx';
@@ -66,7 +69,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
   /** Number of the line that the arrow keys have reached. */
   const [cursor, setCursor] = useState<number | undefined>(undefined);
 
-  /** Numbers of the muted stderr lines that the user has expanded. */
+  /** Numbers of the folded lines that the user has expanded. */
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set());
   const toggle = (line: number) =>
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
@@ -87,6 +90,13 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
   const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
+  const inView = {
+    waiting: isBlocked(tab) ? undefined : tab.session.running?.command,
+    subject: shown.find(({ number }) => landmarks.has(number))?.command,
+  };
+  const currentLines = useFrame((frame) => currentLinesOf(frame, shown, inView), shallow);
+  const isQuiet = ({ number }: SessionLine): boolean => !currentLines.has(number);
+  const isQuietHint = (line: SessionLine): boolean => isHintLine(line) && isQuiet(line);
 
   const targetOf = (line: SessionLine | undefined) => lineTarget(run.frame(), tab.session, line);
   const choose = (target: Selectable | undefined) => {
@@ -95,8 +105,10 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && event.target === event.currentTarget) {
-      const target = targetOf(shown.find((line) => line.number === cursor));
-      if (target?.type === 'call' && drawn.panels) inspect(target);
+      const line = shown.find(({ number }) => number === cursor);
+      const target = targetOf(line);
+      if (line !== undefined && isQuietHint(line)) toggle(line.number);
+      else if (target?.type === 'call' && drawn.panels) inspect(target);
       else choose(target);
     } else if (event.key === 'Escape' && selected !== undefined) {
       // The first Esc clears the selection; only the next one closes the console.
@@ -104,7 +116,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
       selection.getState().hover(undefined);
       event.stopPropagation();
     } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-      const selectable = shown.filter((line) => targetOf(line) !== undefined);
+      const selectable = shown.filter((line) => targetOf(line) !== undefined || isQuietHint(line));
       const at = selectable.findIndex((line) => line.number === cursor);
       const above = at < 0 ? selectable.at(-1) : selectable[at - 1];
       const below = at < 0 ? undefined : selectable[at + 1];
@@ -119,7 +131,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
     event.preventDefault();
   };
   const leave = () => selection.getState().hover(undefined);
-  const lineAt = ({ target }: MouseEvent): SessionLine | undefined => {
+  const lineAt = ({ target }: MouseEvent | FocusEvent): SessionLine | undefined => {
     const row = target instanceof Element ? target.closest<HTMLElement>('[data-line]') : null;
     return shown.find(({ number }) => number === Number(row?.dataset.line));
   };
@@ -127,8 +139,13 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
     const line = lineAt(event);
     // A drag that selected text is not a click. The second click of a double click undoes the first.
     if (line === undefined || (hasSelectedText() && event.detail !== 2)) return;
-    if (isDiagnostic(line)) toggle(line.number);
+    if (isFoldable(line, isQuiet(line))) toggle(line.number);
     else choose(targetOf(line));
+  };
+  /** A folded hint may hide the button that the keyboard has reached. */
+  const onFocus = (event: FocusEvent): void => {
+    const line = lineAt(event);
+    if (line !== undefined && isQuietHint(line) && isKeyboardFocus()) setOpened(new Set(opened).add(line.number));
   };
 
   const promptOf = ({ number }: SessionLine): string =>
@@ -142,8 +159,8 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
     if (line.kind === 'hint')
       return (
         <>
-          <TxnFormOffer hint={line.hint} input={inputOf(line)} isTabStop={line.command === shown.at(-1)?.command} />
-          <HintText line={withOutcome(line)} lines={shown} />
+          <TxnFormOffer hint={line.hint} input={inputOf(line)} isTabStop={!isQuiet(line)} />
+          <HintText line={withOutcome(line)} lines={shown} isQuiet={isQuiet(line)} />
         </>
       );
     if (line.kind !== 'echo' || line.text === '' || inputLines.has(line.number)) return undefined;
@@ -157,6 +174,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
       line={line}
       prompt={promptOf(line)}
       landmark={landmarks.get(line.number)}
+      isQuiet={isQuiet(line)}
       isCollapsed={!opened.has(line.number)}
       isRelated={isLineHighlighted(highlighted, tab.session, line)}
       isSelected={selected !== undefined && deepEqual(targetOf(line), selected)}
@@ -181,6 +199,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
           onClick={onClick}
           onPointerOver={(event) => selection.getState().hover(targetOf(lineAt(event)))}
           onKeyDown={onKeyDown}
+          onFocus={onFocus}
           onBlur={() => {
             setCursor(undefined);
             leave();
@@ -195,7 +214,12 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
           {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
           {groupTables(shown).map((group) =>
             Array.isArray(group) ? (
-              <OutputTable key={group[0]?.number} lines={group} hasCursor={group.some(({ number }) => number === cursor)}>
+              <OutputTable
+                key={group[0]?.number}
+                lines={group}
+                isQuiet={group.every(isQuiet)}
+                hasCursor={group.some(({ number }) => number === cursor)}
+              >
                 {group.map(renderLine)}
               </OutputTable>
             ) : (

@@ -12,6 +12,7 @@ import styles from './ConsolePane.module.css';
 import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
 import { HiddenOutput } from './hidden/HiddenOutput.tsx';
+import { EarlierWriteOffer } from './output/EarlierWriteOffer.tsx';
 import { PendingLines } from './output/PendingLines.tsx';
 import { useOutputScroll } from './output/useOutputScroll.ts';
 import { useIsTouchForm } from './prompt/touchForm.ts';
@@ -31,6 +32,8 @@ interface SessionPaneProps {
   readonly side: 'left' | 'right' | undefined;
   /** The buttons that act on the whole console, if this pane's header holds them. */
   readonly toolbar: ReactNode;
+  /** The toolbar offers Both sides in half of the console's width. */
+  readonly hasWideToolbar: boolean;
   /** Focuses the input of the active pane after the next render. */
   readonly onPick: () => void;
   /** Opens or focuses the other pane. Undefined: it is not offered. */
@@ -47,6 +50,7 @@ export function SessionPane({
   isActive,
   side,
   toolbar,
+  hasWideToolbar,
   onPick,
   onSecondPane,
   onMoveQueue,
@@ -97,6 +101,7 @@ export function SessionPane({
           panel={id}
           isOpen={open}
           canClose={store.getState().tabs.length > 1}
+          hasWideToolbar={hasWideToolbar}
           onFocus={activate}
           onPick={onPick}
         />
@@ -113,6 +118,7 @@ export function SessionPane({
         {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback key={tab.client} tab={tab} until={until} label={messages.output(name)} scroll={scroll}>
+            <EarlierWriteOffer tab={tab} />
             <PendingLines
               id={pendingLinesId}
               tab={tab}

@@ -15,7 +15,8 @@ import { ProgramLabel } from './ProgramLabel.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import styles from './SessionTabs.module.css';
 
-export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, canClose, onFocus, onPick }: SessionTabsProps) {
+export function SessionTabs(props: SessionTabsProps) {
+  const { store, tabs, active, summaries, panel, isOpen, canClose, hasWideToolbar, onFocus, onPick } = props;
   const messages = useMessages().console;
   const atLive = useRunState((state) => state.atLive);
   const isTouch = useIsTouchForm();
@@ -59,7 +60,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, isOpen, can
     <div
       ref={strip}
       className={styles.tabs}
-      data-crowded={isCrowded || undefined}
+      data-crowded={isCrowded || hasWideToolbar || undefined}
       data-closed={!isOpen || undefined}
       onFocus={onFocus}
     >
@@ -175,6 +176,8 @@ interface SessionTabsProps {
   readonly isOpen: boolean;
   /** False if the console has only one session. */
   readonly canClose: boolean;
+  /** The toolbar beside the tabs has a labelled button, so a narrow pane shortens their names. */
+  readonly hasWideToolbar: boolean;
   readonly onFocus: () => void;
   readonly onPick: () => void;
 }

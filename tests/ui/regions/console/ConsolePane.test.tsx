@@ -493,3 +493,75 @@ it.each([
   await advanceBy(100_000);
   expect(textsOf('[data-action="side-consoles"]')).toEqual([offer]);
 });
+
+const currentOutput = () => textsOf('[role="log"] > [data-kind]:not([data-quiet], [data-diagnostic])');
+
+it('quiets the output of an earlier command, and folds its hint until a click or the arrow keys', { tags: 'long' }, async () => {
+  const hint = () => page.querySelector<HTMLElement>('[data-kind="hint"]');
+  await enter('ptu a 1', '');
+  const text = hint()?.textContent;
+  expect([hint()?.dataset.quiet, hint()?.dataset.folded]).toEqual([undefined, undefined]);
+  await enter('version');
+  expect(currentOutput().join()).not.toContain('ptu');
+  expect([hint()?.dataset.folded, hint()?.textContent]).toEqual(['true', text]);
+  for (const isFolded of ['false', 'true']) {
+    await act(async () => hint()?.click());
+    expect(hint()?.dataset.folded).toBe(isFolded);
+  }
+  await press('ArrowUp', {}, page.querySelector('[role="log"]') ?? expect.unreachable());
+  expect(hint()?.dataset.folded).toBe('false');
+});
+
+it('keeps the command that has failed in a paste at full strength', { tags: 'long' }, async () => {
+  await enter('version');
+  await paste('etcdctl put\netcdctl version\n');
+  expect(currentOutput().join()).toContain('Error');
+});
+
+it('quiets a watch after other demos, and shows its command again with a new event', { tags: 'long' }, async () => {
+  const putElsewhere = async (line: string) => {
+    await act(async () => consoles().submit(2, line));
+    await advanceBy(200_000);
+  };
+  await act(async () => {
+    consoles().add();
+    consoles().activate(1);
+  });
+  await enter('watch a');
+  await advanceBy(200_000);
+  await putElsewhere('put a 1');
+  expect(currentOutput()).toEqual(['n1 $ watch a', 'PUT', 'a', '1']);
+  for (const value of [1, 2, 3]) await putElsewhere(`put b ${value}`);
+  expect(currentOutput()).toEqual([]);
+  await putElsewhere('put a 2');
+  expect(currentOutput()).toEqual(['n1 $ watch a', 'PUT', 'a', '2']);
+});
+
+it('opens an earlier hint when its write takes effect, until the next action', { tags: 'long' }, async () => {
+  const isQuiet = () => page.querySelector('[data-kind="hint"]')?.hasAttribute('data-quiet');
+  const leader = run.frame().members.find(({ role }) => role === 'leader')?.ordinal;
+  const others = [1, 2, 3, 4, 5].filter((member) => member !== leader).join();
+  for (const line of [`fault stop ${others}`, `put a 1 --endpoints=n${leader}:2379 --command-timeout=100ms`]) {
+    await enter(line);
+    await advanceBy(150_000);
+  }
+  await enter(`fault start ${others}`);
+  expect(isQuiet()).toBe(true);
+  await advanceBy(3_000_000);
+  expect(isQuiet()).toBe(false);
+  await enter('get a');
+  await advanceBy(100_000);
+  expect(isQuiet()).toBe(true);
+});
+
+it('offers to send a write before the leader stepped down, while the write still waits', { tags: 'long' }, async () => {
+  const leader = run.frame().members.find(({ role }) => role === 'leader')?.ordinal ?? 0;
+  await enter(`fault isolate ${leader}`);
+  await advanceBy(4_000_000);
+  await act(async () => consoles().setMember(1, leader));
+  await enter('put a 1');
+  await advanceBy(50_000);
+  expect(textsOf('[data-action="send-earlier"]')).toEqual([ENGLISH.console.sendEarlier]);
+  await act(async () => run.seek(run.live() - 1_000));
+  expect(textsOf('[data-action="send-earlier"]')).toEqual([]);
+});

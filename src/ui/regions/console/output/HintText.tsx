@@ -10,9 +10,16 @@ import styles from './Scrollback.module.css';
 
 export type SessionHintLine = Extract<SessionLine, { readonly kind: 'hint' }>;
 
-/** @param lines those that are shown with it */
-export function HintText({ line, lines }: { readonly line: SessionHintLine; readonly lines: readonly SessionLine[] }) {
-  const isNewest = lines.findLast(({ kind }) => kind === 'hint')?.number === line.number;
+interface HintTextProps {
+  readonly line: SessionHintLine;
+  /** The lines that are shown with it. */
+  readonly lines: readonly SessionLine[];
+  /** It belongs to an earlier command or demo, so Tab skips it. */
+  readonly isQuiet?: boolean;
+}
+
+export function HintText({ line, lines, isQuiet = false }: HintTextProps) {
+  const isNewest = !isQuiet && lines.findLast(({ kind }) => kind === 'hint')?.number === line.number;
   return <FormattedHint hint={line.hint} typed={typedLineOf(lines, line.command)} isNewest={isNewest} />;
 }
 

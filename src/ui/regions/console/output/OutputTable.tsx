@@ -15,11 +15,12 @@ interface OutputTableProps {
   readonly lines: readonly TableLine[];
   /** The arrow keys have reached one of its lines, which must then be visible. */
   readonly hasCursor: boolean;
+  readonly isQuiet?: boolean;
   /** The rendered `lines`. */
   readonly children: ReactNode;
 }
 
-export function OutputTable({ lines, hasCursor, children }: OutputTableProps) {
+export function OutputTable({ lines, hasCursor, isQuiet, children }: OutputTableProps) {
   const messages = useMessages().console;
   const root = useRef<HTMLDivElement>(null);
   const original = useRef<HTMLDivElement>(null);
@@ -49,7 +50,7 @@ export function OutputTable({ lines, hasCursor, children }: OutputTableProps) {
   const scroll = (direction: number): void => original.current?.scrollBy({ left: direction * 0.8 * original.current.clientWidth });
 
   return (
-    <div ref={root} className={styles.table}>
+    <div ref={root} className={styles.table} data-quiet={isQuiet || undefined}>
       <div
         ref={original}
         className={isSummarized ? 'visually-hidden' : styles.original}

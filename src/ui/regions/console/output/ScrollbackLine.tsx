@@ -24,7 +24,9 @@ interface ScrollbackLineProps {
   /** The prompt at which the line was typed; '' if a running command read it as input. */
   readonly prompt: string;
   readonly landmark: Landmark | undefined;
-  /** A log line of the client takes only one row. */
+  /** It belongs to an earlier command or demo. */
+  readonly isQuiet?: boolean;
+  /** It takes only one row, if {@link isFoldable} allows that. */
   readonly isCollapsed?: boolean;
   /** It belongs to what the user points at or has selected, anywhere on the page. */
   readonly isRelated?: boolean;
@@ -37,9 +39,9 @@ interface ScrollbackLineProps {
 
 /** Memoized, because the scrollback renders with each line of output. */
 export const ScrollbackLine = memo(function ScrollbackLine(props: ScrollbackLineProps) {
-  const { line, prompt, landmark, isCollapsed, isRelated, isSelected, hasCursor, children } = props;
+  const { line, prompt, landmark, isQuiet = false, isCollapsed, isRelated, isSelected, hasCursor, children } = props;
   const kind = isHintLine(line) ? 'hint' : line.kind;
-  const diagnosticForm = isCollapsed ? 'collapsed' : 'whole';
+  const isFolded = isCollapsed && !hasCursor;
   // The client's warning is a line of JSON, and the error after it says the same.
   const isRedundant = line.kind === 'stderr' && line.text.includes('retrying of unary invoker failed');
   return (
@@ -52,7 +54,9 @@ export const ScrollbackLine = memo(function ScrollbackLine(props: ScrollbackLine
       data-kind={kind}
       data-line={line.number}
       data-form={lineFormat(line)}
-      data-diagnostic={isDiagnostic(line) ? diagnosticForm : undefined}
+      data-diagnostic={isDiagnostic(line) || undefined}
+      data-quiet={isQuiet || undefined}
+      data-folded={isFoldable(line, isQuiet) ? isFolded : undefined}
       data-revision={line.kind === 'stdout' ? line.revision : undefined}
       data-landmark={landmark}
       data-related={isRelated || undefined}
@@ -65,7 +69,12 @@ export const ScrollbackLine = memo(function ScrollbackLine(props: ScrollbackLine
   );
 });
 
-export function isDiagnostic(line: SessionLine): boolean {
+/** The client's log lines and earlier hints take one row until the user opens them. */
+export function isFoldable(line: SessionLine, isQuiet: boolean): boolean {
+  return isDiagnostic(line) || (isQuiet && isHintLine(line));
+}
+
+function isDiagnostic(line: SessionLine): boolean {
   return line.kind === 'stderr' && isLogOrProgressLine(line.text);
 }
 

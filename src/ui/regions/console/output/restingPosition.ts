@@ -55,7 +55,7 @@ function isStream(answer: readonly SessionLine[]): boolean {
 /** The furthest position to which the output scrolls by itself; px. */
 export function restingTop(log: HTMLElement): number {
   // A table counts as one row, because its summary may hide the marked line.
-  const find = (landmark: Landmark | 'queue') =>
+  const find = (landmark: Landmark | 'queue' | 'offer') =>
     log.querySelector(`[data-landmark="${landmark}"]`)?.closest('[role="log"] > *') ?? null;
   const lineHeight = lineHeightOf(log);
   const lineCount = Math.floor(log.clientHeight / lineHeight);
@@ -66,7 +66,7 @@ export function restingTop(log: HTMLElement): number {
   const command = find('command');
   if (command === null) return log.scrollHeight;
   const commandTop = offsetIn(log, command);
-  if (error !== null) return Math.max(commandTop, topForError(log, error, find('hint') ?? error));
+  if (error !== null) return Math.max(commandTop, topForError(log, error, find('hint') ?? error, find('offer')));
   const answerTop = offsetIn(log, find('answer') ?? command);
   const answerLineCount = Math.min(MIN_ANSWER_LINES, Math.ceil(lineCount / 3));
   const fits = Math.round((answerTop - commandTop) / lineHeight) <= lineCount - answerLineCount;
@@ -74,10 +74,11 @@ export function restingTop(log: HTMLElement): number {
 }
 
 /** Shows an error and its hint. If they do not both fit, the view starts at the error, or at a hint that corrects the command. */
-function topForError(log: HTMLElement, error: Element, hint: Element): number {
+function topForError(log: HTMLElement, error: Element, hint: Element, offer: Element | null): number {
   const first = hint.querySelector('[data-proposal]') === null ? error : hint;
   const hintBottom = offsetIn(log, hint) + hint.getBoundingClientRect().height;
-  return Math.min(hintBottom - log.clientHeight, offsetIn(log, first));
+  const offerHeight = offer?.getBoundingClientRect().height ?? 0;
+  return Math.min(hintBottom + offerHeight - log.clientHeight, offsetIn(log, first));
 }
 
 export function lineHeightOf(log: HTMLElement): number {

@@ -4,7 +4,7 @@ import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { type FollowedBox, useFollowEnd } from '../../../core/rendering/useFollowEnd.ts';
 import { lineHeightOf, restingTop } from './restingPosition.ts';
 
-const FOLLOW_OPTIONS = { rowSelector: ':scope > div', resizingAttributes: ['data-diagnostic', 'data-cursor'], limitOf: restingTop };
+const FOLLOW_OPTIONS = { rowSelector: ':scope > div', resizingAttributes: ['data-folded'], limitOf: restingTop };
 
 export interface OutputScroll extends FollowedBox {
   /** The number of the command that was running, or was next, at the user's latest input. */
