@@ -1,4 +1,4 @@
-/** Finds out whether a write came too late for a leader that a partition has cut off, and when that leader would have appended it. */
+/** Finds out whether a write came too late for a cut-off leader, and when that leader would have appended it. */
 import { memberName } from '../../base/index.ts';
 import type { Change } from '../frame/changeTypes.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';

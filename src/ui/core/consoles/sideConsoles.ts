@@ -58,8 +58,8 @@ export function reusableSession(consoles: Consoles, side: Island, isRight: boole
 }
 
 /**
- * Gives each of the two sessions a pane, and activates an idle one. If only one is visible, it prefers a waiting command. Each other
- * session joins the pane of its member's side.
+ * Gives each of the two sessions a pane, and activates an idle one. If only one is visible, it prefers a waiting command. Each
+ * other session joins the pane of its member's side.
  */
 export function arrangeSides(
   frame: Frame,

@@ -2,12 +2,12 @@
 import { commandAt, type SessionState } from '../../../console/index.ts';
 import { type Frame, type MissedLeader, missedLeaderOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import type { AppServices } from '../appContext.tsx';
-import { hasTask } from '../stores/activity.ts';
-import type { Runs } from '../stores/runs.ts';
-import type { ConsoleStore, ConsoleTab } from './consoleState.ts';
-import { typedLineOf } from './sessionLines.ts';
-import { submitTyped } from './sideConsoles.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoleState.ts';
+import { typedLineOf } from '../../core/consoles/sessionLines.ts';
+import { submitTyped } from '../../core/consoles/sideConsoles.ts';
+import { hasTask } from '../../core/stores/activity.ts';
+import type { Runs } from '../../core/stores/runs.ts';
 
 /** A script that waits for longer than this before its write might miss the leader again; virtual µs. */
 const MAX_WRITE_DELAY = 10_000;

@@ -1,14 +1,14 @@
 /** A hint for a write that came too late for a cut-off leader. It is there while the write still waits, and after it has failed. */
 import type { MouseEvent } from 'react';
-import { deepEqual } from '../../../../base/index.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
-import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
-import { allowsEarlierWrite, earlierWriteOf, sendEarlier } from '../../../core/consoles/earlierWrite.ts';
-import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { useFrame, useHasChallenge, useRunState, useRuns } from '../../../core/hooks.ts';
-import { consoleRegistryOf } from '../appConsoles.ts';
-import { useIsTouchForm } from '../prompt/touchForm.ts';
-import styles from './Scrollback.module.css';
+import { deepEqual } from '../../../base/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { ConsoleTab } from '../../core/consoles/consoles.ts';
+import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { useFrame, useHasChallenge, useRunState, useRuns } from '../../core/hooks.ts';
+import { consoleRegistryOf } from './appConsoles.ts';
+import { allowsEarlierWrite, earlierWriteOf, sendEarlier } from './earlierWrite.ts';
+import styles from './output/Scrollback.module.css';
+import { useIsTouchForm } from './prompt/touchForm.ts';
 
 export function EarlierWriteOffer({ tab }: { readonly tab: ConsoleTab }) {
   const app = useApp();
