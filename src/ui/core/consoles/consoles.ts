@@ -43,7 +43,14 @@ import type { ProgramsInView } from './programsInView.ts';
 import { resumeSessions } from './resumeSessions.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
 import { endpointsOf, exportedMember, isCustomized, otherMember } from './sessionMembers.ts';
-import { arrangeSides, hasSideConsoles, isFirstPaneRight, reusableSession, sessionToInterrupt, submitTyped } from './sideConsoles.ts';
+import {
+  arrangeSides,
+  hasSideConsoles,
+  isFirstPaneRight,
+  reusableSession,
+  sessionToInterrupt,
+  submitTyped,
+} from './sideConsoles.ts';
 
 export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
 
