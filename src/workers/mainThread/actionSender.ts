@@ -19,7 +19,7 @@ interface Dependencies {
   readonly keepsSpeed: (action: Action) => boolean;
 }
 
-interface ActionSender {
+export interface ActionSender {
   /**
    * Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the
    * guard refuses.

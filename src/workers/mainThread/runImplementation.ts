@@ -326,9 +326,8 @@ export function openPageRun(
     goToStep: steps.enqueue,
     step,
     stepBack,
-    ...seekMethods(trace),
+    ...seekMethods(trace, actions),
     setAnnotations: (annotations) => update({ annotations }),
-    replayLastAction: () => trace.replay(actions.latestInputs),
     setSpeed(speed, isTemporary) {
       setSpeed(clock, speed);
       update({ speed, chosenSpeed: isTemporary ? state().chosenSpeed : speed, ...clockStatus(clock) });

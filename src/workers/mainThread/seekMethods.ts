@@ -1,8 +1,11 @@
 /** The methods of a run that make the playhead jump, so that the page animates none of the changes. */
+import type { ActionSender } from './actionSender.ts';
 import type { RunPlayback } from './run/playbackInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
-export function seekMethods(trace: TraceBuffer): Pick<RunPlayback, 'seek' | 'scrub' | 'backToLive'> {
+type SeekMethods = Pick<RunPlayback, 'seek' | 'scrub' | 'backToLive' | 'replayLastAction' | 'keepsPlaying'>;
+
+export function seekMethods(trace: TraceBuffer, actions: ActionSender): SeekMethods {
   const { publisher, recording, pause } = trace;
   function jumpTo(time: number): void {
     publisher.markJump();
@@ -18,6 +21,17 @@ export function seekMethods(trace: TraceBuffer): Pick<RunPlayback, 'seek' | 'scr
       publisher.update({ isScrubbing: true });
       jumpTo(time);
     },
-    backToLive: () => jumpTo(recording.live),
+    backToLive() {
+      if (publisher.state().playing && !trace.keepsPlaying()) pause();
+      jumpTo(recording.live);
+    },
+    replayLastAction() {
+      const { playing, isClockHeld } = publisher.state();
+      const isReplaying = trace.replay(actions.latestInputs);
+      // The replay ends the hold, and no call of `play` follows that would send its actions.
+      if (isReplaying && playing && isClockHeld) actions.release();
+      return isReplaying;
+    },
+    keepsPlaying: trace.keepsPlaying,
   };
 }

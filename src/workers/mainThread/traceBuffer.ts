@@ -42,8 +42,12 @@ export interface TraceBuffer {
   seekTo(time: number): void;
   /** Starts the Again button's replay, from the user's latest inputs to the playhead. Returns false if there are no inputs. */
   replay(inputsUpTo: (time: number) => readonly UserInput[]): boolean;
-  /** Plays one animation frame of the replay, and pauses at a mark or at its end. Returns false if there is no replay. */
+  /**
+   * Plays one animation frame of the replay. It pauses at a mark, and at its end if the run was paused before. Returns false if
+   * there is no replay.
+   */
   continueReplay(nowMs: number): boolean;
+  keepsPlaying(): boolean;
   pause(): void;
   /** Pauses, and goes to the previous decision, action or annotation. */
   stepBack(): void;
@@ -101,6 +105,7 @@ export function createTraceBuffer(setup: RunSetup, clock: Clock): TraceBuffer {
   let playhead = 0;
   let isStale = true;
   let replay: Replay | undefined;
+  let wasPlayingBeforeReplay = false;
   /** The times of the violations at which playback has stopped. */
   const stops = new Set<number>();
   const openedAt = Math.min(setup.openAt, setup.place?.at ?? setup.openAt);
@@ -197,7 +202,7 @@ export function createTraceBuffer(setup: RunSetup, clock: Clock): TraceBuffer {
       if (step !== undefined && step.time < recording.live) show(step.time, step.factor);
       else {
         seekTo(replay.until);
-        pause();
+        if (!wasPlayingBeforeReplay) pause();
       }
       pauseAtMark(before);
       return true;
@@ -207,6 +212,7 @@ export function createTraceBuffer(setup: RunSetup, clock: Clock): TraceBuffer {
       const until = state().atLive ? Number.POSITIVE_INFINITY : playhead;
       const plan = replay ?? planReplay(inputsUpTo(until), frameBuilder.frame, until);
       if (plan === undefined) return false;
+      if (replay === undefined) wasPlayingBeforeReplay = state().playing;
       pause();
       setTyping(clock, false);
       publisher.markJump();
@@ -215,6 +221,7 @@ export function createTraceBuffer(setup: RunSetup, clock: Clock): TraceBuffer {
       publisher.update({ playing: true, isClockHeld: false });
       return true;
     },
+    keepsPlaying: () => state().playing && (replay === undefined || wasPlayingBeforeReplay),
     pause,
     stepBack() {
       pause();

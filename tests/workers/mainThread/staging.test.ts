@@ -101,6 +101,7 @@ describe('Again', () => {
     run.play();
     submit(1, 'put a 1');
     await animate(0.3);
+    run.pause();
     const live = run.live();
     const from = (run.journal()[0]?.at ?? 0) - run.frame().timing.slowestStep;
     for (let i = 0; i < 2; i++) {
@@ -115,6 +116,45 @@ describe('Again', () => {
     }
   });
 
+  it('plays on at the chosen speed if the run was playing, also after a second press', async () => {
+    const { run, submit, animate } = open();
+    run.setSpeed(1);
+    run.play();
+    submit(1, 'put a 1');
+    await animate(0.3);
+    const live = run.live();
+    run.replayLastAction();
+    await animate(0.5);
+    run.pause();
+    run.replayLastAction();
+    await animate(10);
+    expect(run.state()).toMatchObject({ playing: true, atLive: true, factor: 1 });
+    expect(run.live()).toBeGreaterThan(live + SECOND);
+  });
+
+  it.each([true, false])('is left by Back to live with playing: %s, as before', async (isPlaying) => {
+    const { app, run, animate } = open();
+    run.play();
+    app.actions.stop(2);
+    await animate(1);
+    if (!isPlaying) run.pause();
+    run.replayLastAction();
+    run.backToLive();
+    expect(run.state()).toMatchObject({ playing: isPlaying, atLive: true });
+  });
+
+  it('sends the actions that a held clock has kept waiting', async () => {
+    const { app, run, animate } = open();
+    run.play();
+    app.actions.stop(2);
+    await animate(1);
+    run.holdClock(true);
+    app.actions.stop(3);
+    run.replayLastAction();
+    await animate(10);
+    expect(run.journal()).toHaveLength(2);
+  });
+
   /** A put, and a few steps later two faults at one instant; then a minute of playback. */
   async function stage() {
     const page = open();
@@ -126,6 +166,7 @@ describe('Again', () => {
     run.setSpeed(10);
     run.play();
     await animate(6);
+    run.pause();
     return page;
   }
 

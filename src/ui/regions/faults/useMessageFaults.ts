@@ -60,7 +60,7 @@ export function useMessageFaults(message: MessageDetails): readonly MessageFault
 /** Acts at a time when the message is in flight, even if the playhead has moved since the user saw it. */
 async function actInFlight(app: AppServices, message: MessageDetails, timeOf: typeof timeOnLink, act: () => void): Promise<void> {
   const { run } = app.runs.getState();
-  const wasPlaying = run.state().playing;
+  const wasPlaying = run.keepsPlaying();
   // An advance that is under way could carry the run past the message's arrival.
   run.pause();
   await run.whenIdle();

@@ -147,7 +147,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (queued.push(act) > 1) return;
     const { run: old, activity } = runs.getState();
     // A lesson's stop was paused by the lesson, and not by the user.
-    let isPlaying = old.state().playing || isReadOnly(activity);
+    let isPlaying = old.keepsPlaying() || isReadOnly(activity);
     old.pause();
     // The user may press Play while the branch is replaying.
     const unsubscribe = old.subscribe(() => {

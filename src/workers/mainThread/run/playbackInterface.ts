@@ -135,10 +135,13 @@ export interface RunPlayback {
   scrub(time: number): void;
   backToLive(): void;
   /**
-   * Again: plays from just before the user's latest command or fault, or all of one pause, to the playhead, and pauses. Until then,
-   * another call restarts the same span. Returns false if there is no such action before the playhead.
+   * Again: plays from just before the user's latest command or fault, or all of one pause, to the playhead. The run then plays
+   * or is paused as before. Until then, another call restarts the same span. Returns false if there is no such action before the
+   * playhead.
    */
   replayLastAction(): boolean;
+  /** Whether the run is playing, other than only for the length of Again's replay. */
+  keepsPlaying(): boolean;
   /** @param isTemporary the page sets it for a while, so a branch does not inherit it */
   setSpeed(speed: Speed, isTemporary?: boolean): void;
   /**
