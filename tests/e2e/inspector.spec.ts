@@ -18,7 +18,7 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { actionButton, pressShortcut, putHereButton, tabTo, viewControls } from './navigation.ts';
+import { actionButton, chooseMenuItem, pressShortcut, putHereButton, tabTo, viewControls } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -197,5 +197,21 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
     await button('Back').click();
     await expect(question).toBeVisible();
     expect(await inPage(page, (run) => run.playhead())).toBe(now);
+  });
+
+  await test.step('in presentation mode the answer is fitted below the log, and Esc closes it and returns to live', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await chooseMenuItem(page, 'teach', 'presentationMode');
+    const unusedHeight = () =>
+      inspector
+        .locator('[data-inspector-view]')
+        .evaluate((view) => view.clientHeight - (view.firstElementChild?.clientHeight ?? 0));
+    await expect(inspector).toHaveAttribute('data-fits-content');
+    await expect.poll(unusedHeight).toBeLessThanOrEqual(1);
+    await expect(page.locator('[data-region="log"]')).toBeInViewport({ ratio: 1 });
+    await inspector.getByTitle('Go to this moment').first().click();
+    await pressShortcut(page, 'Escape');
+    await expect(inspector).toBeHidden();
+    expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
   });
 });

@@ -1,6 +1,6 @@
 /** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
 import { createContext, type ReactNode, useContext } from 'react';
-import { assert } from '../../base/index.ts';
+import { assert, deepEqual } from '../../base/index.ts';
 import type { ClientName, Messages } from '../../i18n/index.ts';
 import { revisionOfEntry } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
@@ -97,10 +97,11 @@ export function createAppServices(
   const recent = createRecent(runs, sessions);
   const sources = { root, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
   const arrangement = createArrangement(sources, openConsoles, isEmbedded);
-  const selection = createSelection(arrangement.getState().selected, (item) => {
+  function select(item: Selectable | undefined, isForInspector = false): void {
     const revision = item?.type === 'entry' ? revisionOfEntry(runs.getState().run.frame(), item.term, item.index) : undefined;
-    arrangement.dispatch({ type: 'select', item, revision: item?.type === 'revision' ? item.revision : revision });
-  });
+    arrangement.dispatch({ type: 'select', item, revision: item?.type === 'revision' ? item.revision : revision, isForInspector });
+  }
+  const selection = createSelection(arrangement.getState().selected, select);
   const sequence = createSequenceStore();
   arrangement.subscribe(({ selected, subject }, before) => {
     if (selected !== before.selected) selection.setState({ selected });
@@ -134,7 +135,7 @@ export function createAppServices(
   };
   const actions = createAppActions({ runs, toasts, pageState, arrangement, settings, scheduler, stageTool, runInNewBranch });
   const inspect = (item?: Selectable) => {
-    if (item !== undefined) selection.getState().select(item);
+    if (item !== undefined && !deepEqual(item, selection.getState().selected)) select(item, true);
     arrangement.dispatch({ type: 'showPanel', panel: 'inspector' });
   };
   const showDetails = (item?: Selectable) => {

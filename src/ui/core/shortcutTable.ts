@@ -98,6 +98,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
   // A remote's start button sends F5 and Esc in turn, which must neither close a stop's view nor jump to the end of the run.
   { key: ESCAPE, when: (press) => isOnPage(press) && isEscapeFree(press), capture: isInConsoleOrPanel, run: 'classEscape' },
+  { key: ESCAPE, run: closeWhy },
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
   // Before the console and a panel, which would close on Esc.
   { key: ESCAPE, when: isEscapeFree, capture: isInConsoleOrPanel, run: restoreLayout },
@@ -194,6 +195,14 @@ function togglePanel({ arrangement }: AppServices, { key }: KeyPress): boolean {
   const panel = PANELS.find((each) => PANEL_KEYS[each] === key.toUpperCase());
   if (panel !== undefined) arrangement.dispatch({ type: 'togglePanel', panel });
   return panel !== undefined;
+}
+
+/** @returns whether Why? was open */
+function closeWhy({ arrangement }: AppServices): boolean {
+  const { beforeWhy, panels } = arrangement.getState();
+  if (beforeWhy === undefined || !panels.includes('inspector')) return false;
+  arrangement.dispatch({ type: 'closePanel', panel: 'inspector' });
+  return true;
 }
 
 function closePanelOrDetails({ arrangement }: AppServices): void {

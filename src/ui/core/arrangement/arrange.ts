@@ -11,6 +11,7 @@ import {
   type LayoutInput,
   MAX_MEMBERS_ABOVE_LOG,
   TALL_HEIGHT,
+  viewAboveAnswer,
 } from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
 import { closeDetails, NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
@@ -103,7 +104,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const isFreePlay = (stopParts ?? simpleParts) === undefined && !requests.some(({ keepsCard }) => keepsCard);
   const hasNote = surroundings.notes.length > 0 || surroundings.text === 'editor';
   const hasChanges = isFreePlay && !hasNote && subject?.region !== 'quorumCard';
-  const desktop = chooseLayout({
+  const layoutInput: LayoutInput = {
     hasQuestion: opened.selected?.type === 'question',
     ...surroundings,
     drawn,
@@ -113,7 +114,9 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     isConsoleOpen: opened.isConsoleOpen,
     hasTextBelowLog: (hasChanges || drawn.card === true) && disclosure.explanations,
     maximized,
-  });
+  };
+  const view = isPhone ? opened.view : viewAboveAnswer(layoutInput);
+  const desktop = chooseLayout({ ...layoutInput, view });
 
   const isSmall = surroundings.memberCount <= MAX_MEMBERS_ABOVE_LOG;
   const subjectView = viewOfSubject(subject);
@@ -130,6 +133,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     subject?.region === 'stage' ? subject.member === undefined && drawn.panels : subject?.show?.line === undefined;
   return {
     ...opened,
+    view,
     panels,
     isConsoleOpen: opened.isConsoleOpen || isConsoleFixed,
     maximized,

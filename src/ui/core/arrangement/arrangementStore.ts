@@ -25,6 +25,8 @@ import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
 export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
   dispatch(action: OpenedAction): void;
+  /** What the user has opened, for the action `restore`. */
+  opened(): OpenedState;
   /** Reads the inputs again. With `isResize`, it also measures the window. */
   refresh(isResize?: boolean): void;
 }
@@ -99,6 +101,7 @@ export function createArrangement(
     getState: store.getState,
     subscribe: store.subscribe,
     refresh,
+    opened: () => state,
     dispatch(action) {
       const before = state.own;
       publish(reduce(state, action, store.getState(), requests));

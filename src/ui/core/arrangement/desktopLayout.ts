@@ -37,6 +37,8 @@ export interface DesktopLayout {
   readonly isLowForPanel: boolean;
   /** An answer is open, and would take the place of any view but the log. */
   readonly isLowForAnswer: boolean;
+  /** The answer below the log is as high as its content, and the console gets what is left. */
+  readonly fitsAnswer: boolean;
   /** Beside a task, the cluster lacks width more than height, so its quick actions take two rows. */
   readonly hasTwoActionRows: boolean;
   readonly isLogBelowStage: boolean;
@@ -61,6 +63,8 @@ export const TALL_HEIGHT = 850;
 const LEGEND_HEIGHT = 720;
 /** From this height of the window, the inspector fits below every view, px. */
 const INSPECTOR_HEIGHT = 800;
+/** From this height, an answer fits below the log, px. */
+const ANSWER_HEIGHT = 600;
 
 /** The log of more members leaves the cluster above it too little height. */
 export const MAX_MEMBERS_ABOVE_LOG = 3;
@@ -76,9 +80,18 @@ export function hasPanelColumn({
 
 /** The height of the lowest window in which this panel stands below the view, px. The inspector's content must not scroll. */
 function minHeightBelowView({ isPresentationMode, view, hasQuestion }: LayoutInput, panel: PanelId | undefined): number {
+  const isAnswer = panel === 'inspector' && hasQuestion === true;
   // Every view but the log takes half of the column.
-  if (panel === 'inspector' && (isPresentationMode || (hasQuestion && view !== 'log'))) return INSPECTOR_HEIGHT;
+  if (isAnswer) return view === 'log' ? ANSWER_HEIGHT : INSPECTOR_HEIGHT;
+  if (panel === 'inspector' && isPresentationMode) return INSPECTOR_HEIGHT;
   return isPresentationMode ? 680 : 600;
+}
+
+/** An answer that would cover the chosen view has the log above it instead, if that fits. */
+export function viewAboveAnswer(input: LayoutInput): ViewId {
+  if (input.view === 'log' || !input.drawn.log || input.panel !== 'inspector' || !input.hasQuestion) return input.view;
+  const isBelow = (view: ViewId) => chooseLayout({ ...input, view }).panels === 'below';
+  return !isBelow(input.view) && isBelow('log') ? 'log' : input.view;
 }
 
 export function chooseLayout(input: LayoutInput): DesktopLayout {
@@ -91,8 +104,9 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   const isLowBelow = (above: LayoutInput['view']) =>
     !hasPanelColumn(input) && height < minHeightBelowView({ ...input, view: above }, 'inspector');
   const isLowForPanel = isLowBelow(view);
+  const hasAnswer = panel === 'inspector' && input.hasQuestion === true;
   // The Store stands for every view but the log.
-  const isLowForAnswer = panel === 'inspector' && input.hasQuestion === true && isLowBelow('store');
+  const isLowForAnswer = hasAnswer && isLowBelow('store');
 
   function placePanels(): DesktopLayout['panels'] {
     if (!hasView) return 'instead';
@@ -128,6 +142,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
     panels,
     isLowForPanel,
     isLowForAnswer,
+    fitsAnswer: hasAnswer && input.isPresentationMode && column === 'log' && panels === 'below' && maximized === undefined,
     hasTwoActionRows,
     isLogBelowStage,
     isLogEnlarged:

@@ -17,6 +17,9 @@ export interface SelectedBar {
   readonly modRevision: number;
 }
 
+/** What Why? displaces when it opens. */
+export type BeforeWhy = Pick<Opened, 'selected' | 'selectedBar' | 'panels' | 'maximized'>;
+
 export interface Opened {
   readonly viewMode: ViewMode;
   /** The desktop's selected tab. On a phone, it only chooses among the views of the `time` tab. */
@@ -33,6 +36,8 @@ export interface Opened {
   readonly showsCluster: boolean;
   readonly selected: Selectable | undefined;
   readonly selectedBar: SelectedBar | undefined;
+  /** Defined from a question until the inspector closes, wherever the answer's links have led. */
+  readonly beforeWhy: BeforeWhy | undefined;
   /** Ordinal of the member that the panels show; 0 follows the leader. */
   readonly panelMember: number;
   /** The same for the Store; 0 follows the running member that has applied most. */
@@ -60,7 +65,13 @@ export const NO_CONSOLE_CHOICE = { hasConsoleChoice: false, prefersClosedConsole
 export const NO_STORE_CHOICES = { storeMember: 0, revision: undefined, selectedBar: undefined } as const;
 
 /** The fields that a new cluster resets. */
-export const NEW_CLUSTER = { ...NO_STORE_CHOICES, selected: undefined, panelMember: 0, phoneTab: 'stage' } as const;
+export const NEW_CLUSTER = {
+  ...NO_STORE_CHOICES,
+  selected: undefined,
+  beforeWhy: undefined,
+  panelMember: 0,
+  phoneTab: 'stage',
+} as const;
 
 export const NO_VIEWS = { view: 'log', storeDetails: undefined, panels: [], maximized: undefined } as const;
 

@@ -24,6 +24,7 @@ import {
   type SelectedBar,
 } from './opened.ts';
 import type { ViewRequest } from './requests.ts';
+import { followWhy } from './why.ts';
 
 export type OpenedAction =
   | ({ readonly type: 'set' } & Partial<Opened>)
@@ -33,6 +34,8 @@ export type OpenedAction =
   | { readonly type: 'preferSimple' }
   /** The page has started with a stored run whose console was closed. An activity may still open it. */
   | { readonly type: 'restoreClosedConsole' }
+  /** The user has returned to a run, which they left in this state. */
+  | { readonly type: 'restore'; readonly state: OpenedState }
   | { readonly type: 'showRegion'; readonly region: 'stage' | ViewId }
   /** Shows a view, or returns from it to the log. */
   | { readonly type: 'toggleView'; readonly view: ViewId }
@@ -40,8 +43,14 @@ export type OpenedAction =
   | { readonly type: 'toggleStoreDetails'; readonly details: StoreDetailsId }
   | { readonly type: 'setConsoleOpen'; readonly isOpen: boolean }
   | { readonly type: 'toggleMaximized'; readonly region: MaximizableRegion }
-  /** @param revision that of the item, if it is a revision or a log entry */
-  | { readonly type: 'select'; readonly item: Selectable | undefined; readonly revision?: number | undefined }
+  | {
+      readonly type: 'select';
+      readonly item: Selectable | undefined;
+      /** That of the item, if it is a revision or a log entry. */
+      readonly revision?: number | undefined;
+      /** The item is selected only for the inspector to show it, as by a link in an answer. */
+      readonly isForInspector?: boolean;
+    }
   | { readonly type: 'selectBar'; readonly bar: SelectedBar | undefined }
   | { readonly type: 'closeAll' };
 
@@ -54,9 +63,10 @@ export function reduce(
 ): OpenedState {
   if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...chooseSimple(state.own) } };
   if (action.type === 'restoreClosedConsole') return { ...state, hasConsoleChoice: true, prefersClosedConsole: true };
+  if (action.type === 'restore') return { ...action.state, overrides: state.overrides };
   // A console that fills its column stays open when a view joins it.
   const keptConsole = shown.desktop.column === 'console' && shown.isConsoleFixed && !shown.isPhone && { isConsoleOpen: true };
-  const change = { ...keptConsole, ...changeOf(action, shown) };
+  const change = { ...keptConsole, ...followWhy(changeOf(action, shown), action, shown) };
   const isolating = requests.findLastIndex(({ isolates }) => isolates);
   const overridden = requests.slice(Math.max(0, isolating)).map(({ key }) => [key, { ...state.overrides[key], ...change }]);
   // The console is stored with its run, which is then the activity's.
@@ -97,7 +107,7 @@ export function replaceCluster(state: OpenedState, isConsoleOpen: boolean | unde
 }
 
 function changeOf(
-  action: Exclude<OpenedAction, { type: 'preferSimple' | 'restoreClosedConsole' }>,
+  action: Exclude<OpenedAction, { type: 'preferSimple' | 'restoreClosedConsole' | 'restore' }>,
   shown: Arrangement,
 ): Partial<Opened> {
   switch (action.type) {

@@ -53,6 +53,11 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['Rules on a projector', { panel: 'rules', isPresentationMode: true, height: 720 }, { panels: 'below' }],
   ['the inspector on a projector', { panel: 'inspector', isPresentationMode: true, height: 720 }, { panels: 'instead' }],
   ['an answer and the log', { panel: 'inspector', hasQuestion: true }, { panels: 'below' }],
+  [
+    'an answer on a low projector',
+    { panel: 'inspector', hasQuestion: true, isPresentationMode: true },
+    { column: 'log', panels: 'below', fitsAnswer: true },
+  ],
   ['an answer and the Store', { panel: 'inspector', hasQuestion: true, view: 'store' }, { panels: 'instead' }],
   ['a panel in a wide window', { panel: 'rules', width: 1600 }, { column: 'log', panels: 'beside' }],
   ['the same beside a task', { panel: 'rules', width: 1600, text: 'task' }, { column: 'log', panels: 'below' }],

@@ -1,10 +1,11 @@
 /** The desktop's right column: the chosen view, the console, and the scrubber. */
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useHasChallenge } from '../../../core/hooks.ts';
+import type { Selectable } from '../../../core/stores/selection.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { Scrubber } from '../../../regions/timeline/Scrubber.tsx';
 import { Area, Console } from '../parts/areas.tsx';
@@ -39,6 +40,8 @@ const ConsoleArea = memo(function ConsoleArea() {
   // A projector shows the closed console only in a challenge. Pressing / opens it, for the whole class to see.
   const isUnseen = !useHasChallenge() && isProjected && !isOpen;
   const { prompt } = useDrawn();
+  const question = useArrangement(({ desktop, selected }) => (desktop.fitsAnswer ? selected : undefined));
+  const [questionWhenTyped, setQuestionWhenTyped] = useState<Selectable>();
   return (
     <Area
       region="console"
@@ -47,9 +50,11 @@ const ConsoleArea = memo(function ConsoleArea() {
       data-is-open={isOpen || undefined}
       data-fills-column={fillsColumn || undefined}
       data-is-covered={isCovered || undefined}
+      data-is-newer-than-answer={(question !== undefined && question === questionWhenTyped) || undefined}
       data-unseen={isUnseen || undefined}
       data-maximizable="console"
       hidden={!prompt && !isOpen}
+      onInput={() => setQuestionWhenTyped(question)}
       // A maximized region hides the console, but the prompt can still be given the focus.
       onFocusCapture={() => isCovered && arrangement.dispatch({ type: 'set', maximized: undefined })}
     >

@@ -42,6 +42,7 @@ export const DesktopLayout = memo(function DesktopLayout() {
         data-text={layout.text}
         data-column={layout.column}
         data-panels={layout.panels}
+        data-fits-answer={layout.fitsAnswer || undefined}
         data-requested={requested}
         data-has-table={dataRows > 0 || undefined}
         data-single={memberCount === 1 || undefined}

@@ -28,6 +28,7 @@ export function Panel({ panel, heading, tools, note, children }: PanelProps) {
   const close = () => arrangement.dispatch({ type: 'closePanel', panel });
   const phone = useArrangement((shown) => shown.isPhone);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
+  const fitsContent = useArrangement(({ desktop, isPhone }) => desktop.fitsAnswer && !isPhone);
   const isClosable = !useIsOperatorView() && !phone;
   // The row of tabs has its own buttons to maximize and close the panel.
   const isTab = useContext(ToolsSlot) !== undefined;
@@ -57,6 +58,7 @@ export function Panel({ panel, heading, tools, note, children }: PanelProps) {
       data-region="panel"
       data-phone={phone || undefined}
       data-is-maximized={isMaximized || undefined}
+      data-fits-content={fitsContent || undefined}
       data-panel={panel}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || !isClosable || event.defaultPrevented) return;

@@ -4,9 +4,10 @@ import type { Run } from '../../../../../workers/index.ts';
 import type { AppServices } from '../../../../core/appContext.tsx';
 import type { Opened } from '../../../../core/arrangement/opened.ts';
 import type { Selectable } from '../../../../core/stores/selection.ts';
+import { seekFromInspector } from './seekFromInspector.ts';
 
 /** The playhead, the selection and the panels before a link was followed. */
-interface BackEntry extends Pick<Opened, 'selected' | 'panels' | 'phoneTab' | 'phonePanel'> {
+interface BackEntry extends Pick<Opened, 'selected' | 'beforeWhy' | 'panels' | 'phoneTab' | 'phonePanel'> {
   readonly time: number;
 }
 
@@ -24,11 +25,11 @@ export function backStackOf(run: Run): StoreApi<readonly BackEntry[]> {
 /** Pauses at `time`, if one is given, and inspects `item`. */
 export function followCause(app: Navigator, item: Selectable, time?: number): void {
   const { run } = app.runs.getState();
-  const { selected, panels, phoneTab, phonePanel } = app.arrangement.getState();
-  const place: BackEntry = { time: run.playhead(), selected, panels, phoneTab, phonePanel };
+  const { selected, beforeWhy, panels, phoneTab, phonePanel } = app.arrangement.getState();
+  const place: BackEntry = { time: run.playhead(), selected, beforeWhy, panels, phoneTab, phonePanel };
   backStackOf(run).setState((places) => [...places, place], true);
-  if (time !== undefined) run.seek(time);
   app.inspect(item);
+  if (time !== undefined) seekFromInspector(app, time);
 }
 
 /** Returns to the time, selection and panels from which the last link was followed. */
@@ -39,7 +40,7 @@ export function goBack(app: Navigator): void {
   if (place === undefined) return;
   stack.setState((places) => places.slice(0, -1), true);
   const { time, ...opened } = place;
-  run.seek(time);
+  seekFromInspector(app, time);
   // The inspector may have replaced the panel that the link was in.
   const focusTarget = opened.panels.findLast((panel) => !app.arrangement.getState().panels.includes(panel));
   app.arrangement.dispatch({ type: 'set', ...opened, focusTarget });

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { WhySubject } from '../../../../../view/index.ts';
+import { useApp } from '../../../../core/appContext.tsx';
 import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
@@ -10,6 +11,7 @@ import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { InspectLink, LinkButton } from '../parts/parts.tsx';
+import { seekFromInspector } from '../parts/seekFromInspector.ts';
 import { AllCauses, OtherCandidates, RuleCitation } from './AllCauses.tsx';
 import { EvidenceView } from './EvidenceView.tsx';
 import { OptionEffects } from './OptionEffects.tsx';
@@ -25,6 +27,7 @@ interface QuestionProps {
 export function QuestionView({ subject, askedAt, opensCauses }: QuestionProps): ReactNode {
   const texts = useWhyTexts();
   const { labels } = texts;
+  const app = useApp();
   const run = useRun();
   const disclosedUntil = useDisclosedUntil();
   // Another branch may end earlier.
@@ -37,10 +40,11 @@ export function QuestionView({ subject, askedAt, opensCauses }: QuestionProps): 
   const { summary, election } = answer;
   const effects = [...answer.optionEffects, ...(clusterEffects ?? [])];
   const item = itemOfSubject(subject);
+  const seek = (to: number) => seekFromInspector(app, to);
   return (
     <InspectorView
       title={texts.question(answer.question)}
-      subtitle={hasMoved && <LinkButton onClick={() => run.seek(time)}>{labels.askedAt(formatClock(time))}</LinkButton>}
+      subtitle={hasMoved && <LinkButton onClick={() => seek(time)}>{labels.askedAt(formatClock(time))}</LinkButton>}
       links={item && <InspectLink item={item}>{labels.items[item.type]}</InspectLink>}
       initialFold={opensCauses ? 'causes' : undefined}
       folds={[
@@ -59,7 +63,7 @@ export function QuestionView({ subject, askedAt, opensCauses }: QuestionProps): 
       trailing={<RuleCitation rule={summary[0]?.rule} />}
     >
       <p data-why={subject.type}>{texts.answer(summary)}</p>
-      <EvidenceView evidence={answer.evidence} onSeek={run.seek} />
+      <EvidenceView evidence={answer.evidence} onSeek={seek} />
     </InspectorView>
   );
 }
