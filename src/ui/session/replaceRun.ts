@@ -9,6 +9,7 @@ import { type Activity, FREE, GUIDED_RUN, isReadOnly, originOf, SCENE, tutorialR
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { LocalizedText } from '../core/stores/toasts.ts';
 import { inheritedKind } from './inheritedKind.ts';
+import { rememberView, restoreView } from './leftViews.ts';
 import { beginOpenRequest } from './openRequests.ts';
 
 export interface Replacement {
@@ -39,11 +40,13 @@ export function replaceRun(
   const { actions, recent, runs } = app;
   if (signal === undefined) beginOpenRequest(app);
   const { activity: endedActivity, previousRun } = runs.getState();
+  if (originOf(endedActivity) !== 'guided' && originOf(activity) !== 'own') rememberView(app);
   app.attachSessions({ run, sessions });
   if (run !== previousRun || info !== undefined) recent.getState().track(run, info);
   // As a scene, the row's run is one that "Back to my cluster" and leaving a lesson return to.
   if (endedActivity.type === 'tutorial' && tutorialRowOf(activity) === undefined) suspendActivity(app, SCENE);
   makeCurrent(app, run, activity, { isSameCluster: false, ...options });
+  if (options.isRestored) restoreView(app);
   if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
 }
 

@@ -127,3 +127,15 @@ test.each([
   resetCluster(app, 1);
   expect([viewOf(app), app.settings.getState().viewMode]).toEqual([view, view]);
 });
+
+test.each<[string, (app: AppServices) => unknown]>([
+  ['acted', ({ actions }) => actions.stop(1)],
+  ['opened a view', ({ arrangement }) => arrangement.dispatch({ type: 'showRegion', region: 'store' })],
+  ['chosen presentation mode', ({ settings }) => settings.getState().setPresentationMode(true)],
+])('a first visit stays in Detailed after a lesson if the user has %s', async (_, use) => {
+  const app = createInlineApp(false);
+  use(app);
+  await lessonPlayerOf(app).open('L05');
+  resetCluster(app, 1);
+  expect([viewOf(app), app.settings.getState().viewMode]).toEqual(['detailed', 'detailed']);
+});

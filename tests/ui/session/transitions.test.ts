@@ -356,6 +356,50 @@ it.each(Object.keys(ACTIVITIES))('Undo after "Back to my cluster" restores: %s',
   expect(openedIn(app)).toEqual(before);
 });
 
+const DETOURS = ['scene', 'drill', 'lesson', 'row', 'practice', 'assigned challenge', 'scene, lesson, drill'];
+
+it.each(DETOURS)('on a first visit, "Back to my cluster" shows it as it was left for: %s', async (names) => {
+  const app = await openPage(false);
+  const { arrangement, pageState, runs, sequence, settings } = app;
+  function shown() {
+    const { run } = runs.getState();
+    const { playing, speed } = run.state();
+    // `open` changes the phone's tab before it leaves.
+    const { phoneTab: _, ...arranged } = arrangement.getState();
+    const page = [arranged, settings.getState(), sequence.getState(), pageState.getState().followedKey];
+    return [...page, playing, speed, run.playhead()];
+  }
+  consolesOf(app);
+  arrangement.dispatch({ type: 'showRegion', region: 'sequence' });
+  arrangement.dispatch({ type: 'setConsoleOpen', isOpen: true });
+  app.inspect({ type: 'member', member: 1 });
+  pageState.getState().followKey('mine');
+  runs.getState().run.setSpeed(1 / 50);
+  runs.getState().run.seek(1_000_000);
+  const before = shown();
+  for (const name of names.split(', ')) {
+    await open(app, name);
+    arrangement.dispatch({ type: 'closeAll' });
+    arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', timeView: undefined });
+    sequence.setState({ hasDetails: true });
+  }
+  await backToMyRun(app);
+  await whenRestored(app);
+  expect(shown()).toEqual(before);
+});
+
+it.each([true, false])('an action during Again starts a branch with playing: %s, as before Again', async (isPlaying) => {
+  const app = await openPage(false);
+  const { run } = app.runs.getState();
+  await pass(app, 1);
+  if (isPlaying) run.play();
+  expect(run.replayLastAction()).toBe(true);
+  app.actions.inject({ type: 'crash', member: 1 });
+  await until(() => expect(app.toasts.getState().current).toBeDefined());
+  const branch = app.runs.getState().run;
+  expect([branch === run, branch.state().playing]).toEqual([false, isPlaying]);
+});
+
 it('a command in the run of a closed lesson does not take the number of a planned call', async () => {
   const app = await openPage(false);
   await open(app, 'lesson');

@@ -1,9 +1,18 @@
-/** A user who begins with a lesson or the article is a beginner, and gets Simple unless they have chosen a view. */
+/** A user who begins with a lesson or the article is a beginner, and gets Simple, unless they have already used the page. */
+import { deepEqual } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { NOTHING_OPENED } from '../../core/arrangement/opened.ts';
 
-export function preferSimpleOnFirstVisit({ arrangement, settings }: AppServices): void {
-  const { visits, hasChosenView, linkedViewMode, setViewMode } = settings.getState();
-  if (visits > 1 || hasChosenView || linkedViewMode !== undefined) return;
+export function preferSimpleOnFirstVisit(app: AppServices): void {
+  const { visits, hasChosenView, linkedViewMode, setViewMode } = app.settings.getState();
+  if (visits > 1 || hasChosenView || linkedViewMode !== undefined || hasUsedPage(app)) return;
   setViewMode('simple');
-  arrangement.dispatch({ type: 'preferSimple' });
+  app.arrangement.dispatch({ type: 'preferSimple' });
+}
+
+function hasUsedPage({ arrangement, recent, runs, settings }: AppServices): boolean {
+  const { infoOf, previous } = recent.getState();
+  const hasOwnRun = infoOf(runs.getState().run).isEdited || previous !== undefined;
+  const hasArranged = !deepEqual(arrangement.opened().own, NOTHING_OPENED);
+  return hasOwnRun || hasArranged || settings.getState().isPresentationMode;
 }
