@@ -49,6 +49,6 @@ test('advice names each repair once, and follows the outcome only in Chinese', (
   const faults = [fault('loss', [1, 2], '30%'), fault('loss', [2, 3], '60%'), fault('hold', [1, 2], 'MsgApp')];
   const remedy = { starts: [], faults, isMinimal: true, claims: [] };
   const advised = diagnosis({ advice: [{ remedy, retryAt: undefined, isAtOnce: true, claims: [] }] });
-  expect(formatDiagnosis(zh, advised, true, '结果。')).toBe('结果。可以取消丢包，并放行被扣留的消息，然后重试。');
+  expect(formatDiagnosis(zh, advised, true, '结果。')).toBe('结果。可以取消丢包，并放行被扣留的 MsgApp，然后重试。');
   expect(formatDiagnosis(en, advised, true, 'Outcome.')).toMatch(/^To fix this.* Outcome\.$/);
 });

@@ -98,7 +98,9 @@ export function electionObstacle(fact: ElectionObstacle, isPast: boolean): strin
   switch (fact.type) {
     case 'tooFew': {
       const { needed, voters, side, hasLearner } = fact;
-      const majority = side === undefined ? 'A majority is' : `The ${side} members need a majority too,`;
+      // An unsafe switch makes half of the voters a quorum.
+      const rule = 2 * needed > voters ? 'A majority is' : 'A decision needs';
+      const majority = side === undefined ? rule : `The ${side} members need a majority too,`;
       const among = hasLearner ? `the ${voters} that can vote` : voters;
       return `${majority} ${needed} of ${among}, but ${shortageCause(fact, isPast)}.${hasLearner ? ' A learner has no vote.' : ''}`;
     }

@@ -24,6 +24,13 @@ function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路')
   return name === '' ? unnamed : `${name} 的链路`;
 }
 
+/** States one thing of some links. Two groups get a clause each, because their names would run together. */
+function stateLinks(subject: ActionSubject, unnamed: string, state: string): string {
+  const { linkGroups } = subject;
+  if (subject.links === 'all' || linkGroups.length !== 2 || endsOf(linkGroups).isComplete) return linksOf(subject, unnamed) + state;
+  return `${describeLinks(linkGroups.slice(0, 1))}${state}，${describeLinks(linkGroups.slice(1))}也是如此`;
+}
+
 export const actions: typeof english = {
   stop: {
     label: ({ name }) => [`${name} 宕机`, name],
@@ -132,7 +139,7 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `${name} 时钟未校正`,
   },
   cut: {
-    active: (subject) => `${linksOf(subject, '部分链路')}被切断`,
+    active: (subject) => stateLinks(subject, '部分链路', '被切断'),
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: (subject) => spaced`已切断${linksOf(subject)}`,
@@ -150,7 +157,7 @@ export const actions: typeof english = {
   split: {
     active: ({ names, text }) => {
       if (text) return `网络分成了 ${text} 个分区`;
-      return names.length === 0 ? '网络分成了多个分区' : `网络分区把 ${names.join('、')} 与其他节点隔开`;
+      return names.length === 0 ? '出现了多处网络分区' : `网络分区把 ${names.join('、')} 与其他节点隔开`;
     },
     label: () => ['分区'],
     done: () => '网络已分区',
@@ -164,7 +171,7 @@ export const actions: typeof english = {
     branchWithout: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
-    active: (subject) => `${linksOf(subject, '所有链路')}延迟为 ${subject.text}`,
+    active: (subject) => stateLinks(subject, '所有链路', `延迟为 ${subject.text}`),
     label: () => ['更改延迟'],
     done: (subject) =>
       subject.variant === 'reset' ? spaced`已重置${linksOf(subject)}延迟` : spaced`已将${linksOf(subject)}延迟设为 ${subject.text}`,

@@ -41,7 +41,7 @@ function obstacle(member: string, fact: Obstacle): string {
 }
 
 export function tooFewReached(member: string, { side, have, includesItself, voters, needed, isHeard }: MemberShortage): string {
-  const rule = side === undefined ? `而多数派需要 ${needed} 个节点` : '而新旧配置都要凑齐多数派';
+  const rule = side === undefined ? `凑不齐多数派（需要 ${needed} 个节点）` : '而新旧配置都要凑齐多数派';
   const ofSide = side === undefined ? '' : `${SIDES[side]}的`;
   if (have === (includesItself ? 1 : 0)) {
     const others = `${ofSide}${includesItself ? '其他' : '任何'}投票节点`;
@@ -85,7 +85,9 @@ function electionFact(fact: ElectionObstacle): string {
     case 'tooFew': {
       const { needed, voters, side, hasLearner } = fact;
       const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派。`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
-      const rule = needed === voters && voters > 1 ? '都在才能凑齐多数派' : `中要有 ${needed} 个才能凑齐多数派`;
+      // An unsafe switch makes half of the voters a quorum.
+      const goal = 2 * needed > voters ? '凑齐多数派' : '做出决定';
+      const rule = needed === voters && voters > 1 ? `必须全部在线才能${goal}` : `中要有 ${needed} 个才能${goal}`;
       return `${among}${rule}，${spaced`但${shortageCause(fact)}`}${hasLearner ? '。Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
@@ -112,9 +114,6 @@ const REPAIRS: Partial<Record<ActionDescription['is'], string>> = {
   split: '修复分区',
   cut: '修复被切断的链路',
   slow: '把链路延迟恢复正常',
-  hold: '放行被扣留的消息',
-  drop: '解除消息丢弃故障',
-  dropNext: '解除消息丢弃故障',
   loss: '取消丢包',
   duplicate: '取消消息重复',
   reorder: '取消消息乱序',
@@ -130,7 +129,10 @@ function repair(
   const ownersOf = (part: string) => all.flatMap(({ is, members }) => (is.startsWith(part) ? members.map(memberName) : []));
   if (fault.startsWith('disk')) return `修复 ${ownersOf('disk').join('、')} 的磁盘`;
   if (fault.startsWith('clock')) return `校正 ${ownersOf('clock').join('、')} 的时钟`;
-  if (fault === 'isolate') return `解除对 ${names[0]} 的隔离`;
+  if (fault === 'isolate') return `解除对 ${ownersOf('isolate').join('、')} 的隔离`;
+  const types = [...new Set(all.filter(({ is }) => is === fault).map(({ text }) => text))].join('、');
+  if (fault === 'hold') return `放行被扣留的 ${types}`;
+  if (fault === 'drop' || fault === 'dropNext') return `停止丢弃 ${types}`;
   if (fault === 'cut' && names.length > 0) return `修复 ${names.join(' 与 ')} 之间的链路`;
   return REPAIRS[fault] ?? `撤销“${active}”`;
 }

@@ -1,6 +1,6 @@
 /** The sentences of the headline's large line and of the list of changes, in Chinese. */
 
-import { durationText, unreachable } from '../../base/index.ts';
+import { unreachable } from '../../base/index.ts';
 import type { LeaderStatus, NamedWrites } from '../../view/explainHeadline.ts';
 import type { ClientName } from '../en/clientName.ts';
 import type { ActivityStyle, headline as english, HeadlineActivity } from '../en/headline.ts';
@@ -161,8 +161,8 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'watchCanceled':
       return spaced`${client(news.client)}的 watch 被取消了，因为 ${news.member} 找不到 Leader。`;
     case 'leasesRestarted': {
-      const left = news.seconds === undefined ? '' : `从 ${durationText(news.seconds * 1_000_000)} `;
-      return `${news.count === 1 ? '' : `${news.count} 个`}租约${left}重新开始计时。`;
+      const leases = `${news.count === 1 ? '' : `${news.count} 个`}租约`;
+      return news.seconds === undefined ? `${leases}重新开始计时。` : `${leases}的剩余时间重置为 ${news.seconds} 秒。`;
     }
     case 'newCluster':
       return `${news.member} 强制建立了新集群，${describeLoss(news.lost)}`;
@@ -175,7 +175,7 @@ function activity(news: HeadlineActivity, client: ClientName, { owner, isSimple,
     case 'missedHeartbeats':
       return `${list(news.members)} 没有按时收到 Leader ${news.leader} 的心跳，于是开始竞选。`;
     case 'leaseExpired':
-      return `${news.fastClock ? `按 ${news.fastClock} 偏快的时钟，` : ''}${news.count} 个租约过期了，etcd ${describeChanges(news.changes)}。`;
+      return `${news.fastClock ? `${news.fastClock} 的时钟偏快，` : ''}${news.count} 个租约过期了，etcd ${describeChanges(news.changes)}。`;
     case 'autoCompacted':
       return `etcd 自动压缩后，${describeCompaction(news.revision)}`;
     case 'replaces':

@@ -97,7 +97,7 @@ export const whyStates: SentenceTable<StateReason> = {
   stillLeader: ({ member, term }, { name }) => [`${name(member)} 仍以任期 ${term} 的 Leader 身份运行，而 Leader 不会发起选举。`],
 
   awaitsAcks: ({ leader, index, stored }, w) => [
-    `条目 ${index} 还没提交，因为 Leader ${w.name(leader)} 只得到 ${counted(stored, '个节点', w)}的确认，而${quorum(stored)}。`,
+    `条目 ${index} 还没提交，因为 Leader ${w.name(leader)} 只得到 ${counted(stored, '个节点', w)}的确认，还不够多数派。`,
   ],
   olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
     `条目 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
