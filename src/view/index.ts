@@ -40,6 +40,7 @@ export {
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
 export * from './availability/index.ts';
+export { ONE_ACTION } from './changes/changeList.ts';
 export { isCutOrHeal, networkEffectOf } from './changes/networkChanges.ts';
 export { phaseRowOf } from './choosePhaseRow.ts';
 export * from './clientHistory/index.ts';

@@ -14,7 +14,8 @@ import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready, run
 import { backToLiveButton, phoneTab, splitConsole } from './navigation.ts';
 
 const { changes: texts } = ENGLISH;
-const rows = (page: Page) => changeList(page).getByRole('option');
+/** The rows up to the playhead. */
+const rows = (page: Page) => changeList(page).locator('[role="option"]:not([data-row="later"])');
 
 /** Crashes a follower and starts it again, `count` times. */
 async function restartFollower(page: Page, count: number): Promise<number> {

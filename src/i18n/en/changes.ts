@@ -4,7 +4,12 @@ import { capitalized, listWithVerb } from './lists.ts';
 export const changes = {
   title: 'What happened',
   empty: 'Your actions will be listed here, with what changed after each.',
-  truncated: 'Older changes are no longer listed. Rewind to see them.',
+  truncated: 'The oldest rows list only actions. Go to one to see its changes, and earlier rows.',
+  earlier: 'Earlier',
+  earlierTitle: 'Scroll to earlier rows',
+  /** The label of an action after the playhead. */
+  later: 'Later',
+  laterTitle: 'Scroll to later actions',
   goTo: 'Go to a moment',
   actors: { user: 'You', script: 'Script', chaos: 'Chaos' },
   ended: (line: string) => `The page ended “${line}”, which it could not resume.`,

@@ -2,6 +2,13 @@
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
+/** Whole seconds or minutes, so that the text holds still during a replay. @param duration µs */
+function roughDuration(duration: number): string {
+  const seconds = Math.floor(duration / 1_000_000);
+  if (seconds < 1) return '< 1 s';
+  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`;
+}
+
 export const chrome = {
   scene: (members: number) => (members === 1 ? 'One member' : `${capitalize(NUMBERS[members] ?? String(members))} members`),
   /** A toast for election timeouts that were preceded by crashes. */
@@ -80,6 +87,11 @@ export const chrome = {
   live: 'Live',
   pausedAtLatest: 'Paused at the latest state',
   backToLive: 'Back to live',
+  /** How far the playhead is behind live. */
+  ago: (duration: number) => `${roughDuration(duration)} ago`,
+  actingBranches: 'Acting now starts a branch.',
+  /** How much of the run lies before the scrubber's left end. */
+  beforeScrubber: (duration: number) => `‹ ${roughDuration(duration)} earlier`,
   withheld: 'Hidden for now, because it could give the answer away.',
   starting: 'Starting the cluster …',
   startingDetail: 'Each member runs in its own web worker.',

@@ -5,7 +5,11 @@ import { spaced } from './clientName.ts';
 export const changes: typeof english = {
   title: '发生了什么',
   empty: '你的操作和随后的变化会列在这里。',
-  truncated: '更早的变化已不再列出，回退后可以查看。',
+  truncated: '较早的记录只列出操作。点击一个操作，可以查看当时的变化和更早的记录。',
+  earlier: '更早',
+  earlierTitle: '滚动到更早的记录',
+  later: '之后',
+  laterTitle: '滚动到之后的操作',
   goTo: '跳转到对应时刻',
   actors: { user: '你', script: '脚本', chaos: '混沌测试' },
   ended: (line) => `“${line}”无法继续运行，已被页面结束。`,

@@ -1,6 +1,12 @@
 /** Chinese messages of the page chrome: top bar, playback controls, quick actions, timeline and toasts. */
 import type { chrome as english } from '../en/chrome.ts';
 
+function roughDuration(duration: number): string {
+  const seconds = Math.floor(duration / 1_000_000);
+  if (seconds < 1) return '不到 1 秒';
+  return seconds < 60 ? `${seconds} 秒` : `${Math.floor(seconds / 60)} 分钟`;
+}
+
 export const chrome: typeof english = {
   scene: (members) => (members === 1 ? '单节点集群' : `${members} 节点集群`),
   afterCrashing: (stopped, done) => `${stopped.join('、')} 宕机，${done}`,
@@ -72,6 +78,9 @@ export const chrome: typeof english = {
   live: '最新',
   pausedAtLatest: '已暂停在最新状态',
   backToLive: '回到最新',
+  ago: (duration) => `${roughDuration(duration)}前`,
+  actingBranches: '此时操作会新建分支。',
+  beforeScrubber: (duration) => `‹ 之前 ${roughDuration(duration)}`,
   withheld: '这部分可能透露答案，暂时隐藏。',
   starting: '正在启动集群…',
   startingDetail: '每个节点运行在独立的 Web Worker 中。',

@@ -15,6 +15,7 @@ import { TextFormContext } from '../../core/views/textForm.ts';
 import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
 import { DesktopLayout } from './desktop/DesktopLayout.tsx';
 import { DrawnParts } from './parts/DrawnParts.tsx';
+import { PastAnnouncement } from './parts/PastAnnouncement.tsx';
 import { PhoneLayout } from './phone/PhoneLayout.tsx';
 import { useFocusInView } from './useFocusInView.ts';
 import { useKeyboardInset } from './useKeyboardInset.ts';
@@ -65,6 +66,7 @@ export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | un
           </DrawnParts>
         </ErrorBoundary>
       </div>
+      <PastAnnouncement />
     </div>
   );
 }

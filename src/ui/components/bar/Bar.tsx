@@ -93,6 +93,11 @@ export function FullForm({ children }: { readonly children: ReactNode }) {
   return <span className={styles.full}>{children}</span>;
 }
 
+/** The icon that only the short form has. */
+export function ShortFormIcon({ children }: { readonly children: ReactNode }) {
+  return <span className={styles.short}>{children}</span>;
+}
+
 /** The label that only the short form has. It is generated content, so that the item's text is its full label alone. */
 export function ShortForm({ children }: { readonly children: string }) {
   return <span className={styles.short} data-label={children} />;

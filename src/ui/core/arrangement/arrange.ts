@@ -54,6 +54,7 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly hasChanges: boolean;
   /** No stop, challenge or row of the companion has chosen the picture. */
   readonly isFreePlay: boolean;
+  readonly isEmbedded: boolean;
   /** The table of data stands below the log. */
   readonly hasData: boolean;
   /** The console has a place of its own, and cannot be collapsed. */
@@ -152,6 +153,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     labelsMessages: labelsMessages(picture),
     hasChanges,
     isFreePlay,
+    isEmbedded,
     hasData: (hasChanges && disclosure.outcomes) || subject?.needsData === true,
     isConsoleFixed,
     isConsoleOpenByDefault,

@@ -8,6 +8,11 @@ export function formatClock(time: number): string {
   return `${zeroPad(minutes, 2)}:${zeroPad(Math.floor(ms / 1000) % 60, 2)}.${zeroPad(ms % 1000, 3)}`;
 }
 
+/** Formats a virtual time in µs as mm:ss. */
+export function formatClockSeconds(time: number): string {
+  return formatClock(time).slice(0, -'.000'.length);
+}
+
 /** Formats virtual seconds per real second as 1/50, 1/2, 1 or 10. Large divisors, seen while easing, get two significant digits. */
 export function formatSpeed(factor: number): string {
   if (!(factor > 0)) return '0';

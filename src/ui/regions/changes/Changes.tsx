@@ -1,27 +1,36 @@
 /**
  * The list of changes: the user's actions and what changed after each, newest last. Below it, Now says what holds at the playhead.
+ * In the past, the list rests at the playhead's row, and the later actions follow below it.
  */
-import { type KeyboardEvent, memo, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
-import { shallow } from 'zustand/shallow';
+import { type KeyboardEvent, memo, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { formatNow } from '../../../i18n/index.ts';
-import { changeRowsOf, nowOf } from '../../../view/index.ts';
+import { nowOf } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { endedProgramsOf } from '../../core/consoles/endedPrograms.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { offsetIn } from '../../core/rendering/endFollower.ts';
 import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
-import { listRowsOf } from './listRows.ts';
 import { Row } from './Row.tsx';
 import { RowBlocks } from './RowBlocks.tsx';
+import { ScrollButtons } from './ScrollButtons.tsx';
+import { useListRows } from './useListRows.ts';
 
-const FOLLOW_OPTIONS = { rowSelector: '[data-row]', pausesUnderPointer: true };
+const FOLLOW_OPTIONS = { rowSelector: '[data-row]', pausesUnderPointer: true, limitOf };
+
+/** The list follows its end only up to the first later action, and shows that action if it has the height for four such rows. */
+function limitOf(box: HTMLElement): number {
+  const next = box.querySelector('[data-row="later"]');
+  if (next === null) return box.scrollHeight;
+  const { height } = next.getBoundingClientRect();
+  const shownHeight = box.clientHeight >= 4 * height - 1 ? height : 0;
+  return Math.max(0, offsetIn(box, next) + shownHeight - box.clientHeight);
+}
 
 interface ChangesProps {
   /** It is shown in place of the rows. */
@@ -34,12 +43,8 @@ export const Changes = memo(function Changes({ placeholder }: ChangesProps) {
   const { explanations, outcomes } = useDisclosure();
   return (
     <section className={styles.changes} aria-label={changes.title} data-region="changes">
-      {explanations && outcomes && (
-        <>
-          {placeholder || <Rows />}
-          <Now />
-        </>
-      )}
+      {explanations && outcomes && placeholder}
+      {explanations && outcomes && (placeholder ? <Now /> : <Rows />)}
     </section>
   );
 });
@@ -48,25 +53,39 @@ function Rows() {
   const { changes } = useMessages();
   const { scheduler } = useApp();
   const run = useRun();
-  const { rows, isTruncated } = useRows();
+  const { rows, reachedCount, isTruncated } = useListRows();
   const namesClients = rows.some((row) => row.type === 'action' && ![undefined, 1, PAGE_CLIENT].includes(row.client));
   const prefix = useId();
   const { attach, box, setMode } = useFollowEnd(FOLLOW_OPTIONS);
+  const head = useRef<HTMLDivElement>(null);
   const [chosenId, choose] = useState<number>();
-  const active = rows.find(({ id }) => id === chosenId) ?? rows.at(-1);
+  const active = rows.find(({ id }) => id === chosenId) ?? rows[Math.max(0, reachedCount - 1)];
   const atLive = useRunState((state) => state.atLive);
-  // Back at live, the list shows its end again, wherever the user had scrolled or moved in the past.
-  useEffect(() => {
-    if (atLive) setMode('end');
-  }, [atLive, setMode]);
+  const nextId = rows[reachedCount]?.id;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: wherever the user had scrolled, these moves show the playhead's row
+  useEffect(() => setMode('limit'), [atLive, nextId, setMode]);
 
   function goTo(row: typeof active): void {
     if (row === undefined) return;
     choose(undefined);
     run.seek(row.at);
-    setMode('end');
+    setMode('limit');
     scheduler.wake();
   }
+
+  const hasLater = nextId !== undefined;
+  // Memoized, so that a new row renders neither Now nor the buttons.
+  const now = useMemo(() => {
+    function scrollByPages(count: number): void {
+      box.current?.scrollBy(0, count * box.current.clientHeight);
+      setMode('reading');
+    }
+    return (
+      <Now>
+        <ScrollButtons head={head} scroller={box} hasLater={hasLater} onScroll={scrollByPages} />
+      </Now>
+    );
+  }, [box, hasLater, setMode]);
 
   function onKeyDown(event: KeyboardEvent): void {
     const index = rows.findIndex(({ id }) => id === active?.id);
@@ -75,73 +94,62 @@ function Rows() {
     event.preventDefault();
     if (event.key === 'Enter') goTo(active);
     else if (rows[next] !== undefined) {
-      // At the end, the selection follows the newest row.
-      const isLast = next === rows.length - 1;
+      // At the playhead's row, the selection follows the newest row.
+      const isLast = next === reachedCount - 1;
       choose(isLast ? undefined : rows[next].id);
-      setMode(isLast ? 'end' : 'reading', prefix + rows[next].id);
+      setMode(isLast ? 'limit' : 'reading', prefix + rows[next].id);
     }
   }
 
   return (
-    <div className={`${wholeLines.frame} ${styles.body}`}>
-      <div ref={attach} className={wholeLines.lines}>
-        <div>
-          <h2 className={styles.title}>{changes.title}</h2>
-          {(isTruncated || rows.every(({ type }) => type !== 'action')) && (
-            <p className={styles.note}>{isTruncated ? changes.truncated : changes.empty}</p>
-          )}
-          <div
-            role="listbox"
-            tabIndex={0}
-            hidden={rows.length === 0}
-            aria-label={changes.goTo}
-            aria-activedescendant={active && prefix + active.id}
-            onKeyDown={onKeyDown}
-            // The target of a click is always an element.
-            onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))}
-          >
-            <RowBlocks rows={rows} activeId={active?.id} scroller={box}>
-              {(row, index) => (
-                // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
-                <div
-                  key={row.id}
-                  id={prefix + row.id}
-                  role="option"
-                  aria-selected={row === active}
-                  aria-posinset={index + 1}
-                  aria-setsize={rows.length}
-                  className={styles.row}
-                  data-row={row.type}
-                  data-activity={row.type === 'change' ? row.activity.type : undefined}
-                >
-                  <Row row={row} previous={rows[index - 1]} namesClients={namesClients} />
-                </div>
+    <>
+      <div className={`${wholeLines.frame} ${styles.body}`}>
+        <div ref={attach} className={wholeLines.lines} data-has-later={hasLater || undefined}>
+          <div>
+            <div ref={head}>
+              <h2 className={styles.title}>{changes.title}</h2>
+              {(isTruncated || rows.every(({ type }) => type !== 'action' && type !== 'later')) && (
+                <p className={styles.note}>{isTruncated ? changes.truncated : changes.empty}</p>
               )}
-            </RowBlocks>
+            </div>
+            <div
+              role="listbox"
+              tabIndex={0}
+              hidden={rows.length === 0}
+              aria-label={changes.goTo}
+              aria-activedescendant={active && prefix + active.id}
+              onKeyDown={onKeyDown}
+              // The target of a click is always an element.
+              onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))}
+            >
+              <RowBlocks rows={rows} reachedCount={reachedCount} activeId={active?.id} scroller={box}>
+                {(row, index) => (
+                  // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
+                  <div
+                    key={row.id}
+                    id={prefix + row.id}
+                    role="option"
+                    aria-selected={row === active}
+                    aria-posinset={index + 1}
+                    aria-setsize={rows.length}
+                    className={styles.row}
+                    data-row={row.type}
+                    data-activity={row.type === 'change' ? row.activity.type : undefined}
+                  >
+                    <Row row={row} previous={rows[index - 1]} namesClients={namesClients} />
+                  </div>
+                )}
+              </RowBlocks>
+            </div>
           </div>
         </div>
       </div>
-    </div>
+      {now}
+    </>
   );
 }
 
-function useRows() {
-  const run = useRun();
-  const { exampleCalls } = run;
-  const programs = useStore(endedProgramsOf(run));
-  const ended = useTimedFrame(({ time }) => programs.filter(({ at }) => at <= time), shallow);
-  const [known] = useState(() => new WeakMap());
-  const frame = useFrame(
-    (each) => each,
-    (one, other) => one.changeList === other.changeList,
-  );
-  return useMemo(() => {
-    const { rows, isTruncated } = changeRowsOf(frame, exampleCalls, known);
-    return { rows: listRowsOf(rows, ended), isTruncated };
-  }, [frame, exampleCalls, known, ended]);
-}
-
-function Now() {
+function Now({ children }: { readonly children?: ReactNode }) {
   const messages = useMessages();
   const { card } = useDrawn();
   const atLive = useRunState((state) => state.atLive);
@@ -152,6 +160,7 @@ function Now() {
       <span>
         <UserText text={formatNow(messages, now, !card).join('\u00a0· ')} quoted={userTextsOf(now)} />
       </span>
+      {children}
     </p>
   );
 }

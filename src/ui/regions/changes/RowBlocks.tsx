@@ -6,18 +6,20 @@ import { type ReactNode, type RefObject, useEffect, useReducer, useRef } from 'r
 import type { ListRow } from './listRows.ts';
 
 const BLOCK_SIZE = 10;
-/** This many of the newest rows are always rendered, so that a new row does not wait for an observer. */
+/** This many of the newest rows up to the playhead are always rendered, so that a new row does not wait for an observer. */
 const NEWEST_COUNT = 24;
 
 interface RowBlocksProps {
   readonly rows: readonly ListRow[];
+  /** The number of rows up to the playhead. */
+  readonly reachedCount: number;
   /** This row is always rendered, because a screen reader reads it. */
   readonly activeId: number | undefined;
   readonly scroller: RefObject<HTMLElement | null>;
   readonly children: (row: ListRow, index: number) => ReactNode;
 }
 
-export function RowBlocks({ rows, activeId = 0, scroller, children }: RowBlocksProps) {
+export function RowBlocks({ rows, reachedCount, activeId = 0, scroller, children }: RowBlocksProps) {
   const blockOf = (id: number): number => Math.floor(id / BLOCK_SIZE);
   const blocks = new Map<number, readonly [start: number, end: number]>();
   for (const [index, { id }] of rows.entries()) blocks.set(blockOf(id), [blocks.get(blockOf(id))?.[0] ?? index, index + 1]);
@@ -26,7 +28,7 @@ export function RowBlocks({ rows, activeId = 0, scroller, children }: RowBlocksP
       key={block}
       scroller={scroller}
       rowCount={end - start}
-      isRequired={end > rows.length - NEWEST_COUNT || block === blockOf(activeId)}
+      isRequired={(end > reachedCount - NEWEST_COUNT && start <= reachedCount) || block === blockOf(activeId)}
     >
       {() => rows.slice(start, end).map((row, i) => children(row, start + i))}
     </Block>

@@ -32,6 +32,7 @@ import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { UnplacedMembers } from './members/UnplacedMembers.tsx';
 import { type Menus, useMenus } from './menus/useMenus.ts';
+import { PastFrame } from './PastFrame.tsx';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { FOOTER_HEIGHT, isFooterPart, StageFooter } from './StageFooter.tsx';
@@ -52,6 +53,7 @@ export const Stage = memo(function Stage({
   hasRevisions = false,
   hasRolesOnly = false,
   animatesResize = false,
+  isPastMarked = false,
 }: Partial<StageOptions>) {
   const { tokens } = useApp();
   const element = useRef<HTMLElement>(null);
@@ -69,6 +71,7 @@ export const Stage = memo(function Stage({
         <Cluster
           box={box}
           animatesResize={animatesResize}
+          isPastMarked={isPastMarked}
           hasRolesOnly={hasRolesOnly}
           hasMiniLogs={hasMiniLogs && drawn.log === true}
           hasRevisions={hasRevisions && drawn.storeDetails === true}
@@ -116,7 +119,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       data-on-message={mode === 'none' && tip.flight !== undefined}
       data-past={!atLive}
       data-drawing={preview !== undefined}
-      title={atLive || !drawn.quickActions ? undefined : messages.past}
+      title={atLive || options.isPastMarked || !drawn.quickActions ? undefined : messages.past}
       onPointerDown={(event) => {
         drag.start(event);
         tip.press(event);
@@ -149,6 +152,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         <StageCanvas className={styles.canvas} plan={plan} highlighted={highlighted} labels={tip.labels}>
           {(onLabels) => showsLabels && <FlightLabels plan={plan} onChange={onLabels} />}
         </StageCanvas>
+        {options.isPastMarked && <PastFrame note={plan.pastNote} />}
         <svg className={styles.foreground} width={width} height={height} role="presentation">
           <FaultLabels plan={plan} />
           <UnplacedMembers plan={plan} />

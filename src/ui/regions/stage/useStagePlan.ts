@@ -33,6 +33,8 @@ export interface StageOptions {
   readonly hasRolesOnly: boolean;
   /** Its box changes from stop to stop, so members move to their new positions gradually. */
   readonly animatesResize: boolean;
+  /** It has the frame that marks the past. */
+  readonly isPastMarked?: boolean;
 }
 
 export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: boolean): StagePlan {
@@ -43,10 +45,11 @@ export function useStagePlan(box: Box, options: StageOptions, showsMoveButtons: 
   const namesClients = useRunState(({ annotations }) => Boolean(annotations.clients?.length));
   const isPhone = useArrangement((shown) => shown.isPhone);
   const mayMergeCards = !namesClients && !isPhone && box.width * box.height >= MIN_AREA_WITHOUT_LIST;
+  const hasPastNote = options.isPastMarked === true;
   const planOf = useCallback(
     (members: RingRequest, layout?: StageLayout) =>
-      planStage({ members, network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards }, layout),
-    [network, messages, drawn, showsMoveButtons, isPhone, mayMergeCards],
+      planStage({ members, network, messages, drawn, showsMoveButtons, isPhone, hasPastNote, mayMergeCards }, layout),
+    [network, messages, drawn, showsMoveButtons, isPhone, hasPastNote, mayMergeCards],
   );
   const preferred = useRingRequest(box, options);
   const preferredPlan = useMemo(() => planOf(preferred), [planOf, preferred]);
@@ -116,6 +119,10 @@ function useOverflowHeight(plan: StagePlan): number {
   const mayOverflow = !plan.hasList && !plan.mayMergeCards;
   const outlines = useClientViews((views) => views.filter(({ isFinished }) => mayOverflow && !isFinished).map(outlineOf));
   const font = useListFont();
-  const hasRoom = useMemo(() => fitsAll(outlines, plan), [outlines, plan]);
+  // The note of the past does not count, because a list for it would move the members.
+  const hasRoom = useMemo(
+    () => fitsAll(outlines, { ...plan, labels: plan.labels.filter((label) => label !== plan.pastNote) }),
+    [outlines, plan],
+  );
   return hasRoom ? 0 : briefListHeight(plan.layout.box.height, outlines, font);
 }

@@ -6,6 +6,8 @@ import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { textWidth } from '../../core/format/textWidth.ts';
 import { useArrangement, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
@@ -26,6 +28,7 @@ import { useWheelZoom } from './useWheelZoom.ts';
 /** The room on the left for the button that adds an annotation, px. Must match the stylesheet. */
 const BUTTON_WIDTH = 36;
 const SECOND = 1_000_000;
+const MINUTE = 60 * SECOND;
 /** Smaller movements do not trigger a repaint, px. */
 const MIN_REPAINT_PX = 1;
 
@@ -71,10 +74,14 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
     const { live } = shown.timeline();
     span.current = excerpt ?? spanFor(playhead, live, zoom.current, span.current);
     // The span's margin alone can be too narrow for the playhead's time, which would then hide the newest label.
-    const timeWidth = (live < 100 * SECOND ? 5 : 6.25) * tokens.px('--fs-0');
+    const timeWidth = (live < MINUTE ? 5 : 6.8) * tokens.px('--fs-0');
     const scale = tokens.scale();
     const right = Math.min(width, (width - timeWidth) / (1 - RIGHT_MARGIN));
-    plot.current = { ...span.current, left: BUTTON_WIDTH * scale, right };
+    // Once the span scrolls, the label of what lies before it keeps its room, so that the scale does not change during a drag.
+    const scrolls = excerpt === undefined && (span.current.from > 0 || span.current.to < live);
+    const font = { fontSize: tokens.px('--fs-0'), charWidth: tokens.fontWidthFactor() };
+    const left = BUTTON_WIDTH * scale + (scrolls ? textWidth(messages.chrome.beforeScrubber(100 * MINUTE), font, 400) : 0);
+    plot.current = { ...span.current, left, right };
     const { playing } = shown.state();
     const timeText = formatPlayhead(playhead, playing ? 1 : 3);
     // Each render has its own `draw`. The rows that share the scale are lazy-loaded.
@@ -96,7 +103,9 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
       playhead,
       timeText,
       missing,
-      plot: { ...span.current, left: BUTTON_WIDTH, right: right / scale },
+      plot: { ...span.current, left: left / scale, right: right / scale },
+      before:
+        scrolls && span.current.from > 0 ? { text: messages.chrome.beforeScrubber(span.current.from), x: BUTTON_WIDTH } : undefined,
       width: width / scale,
       height: height / scale,
       messages,
@@ -162,8 +171,9 @@ interface PaintState {
   readonly inputs: readonly unknown[];
 }
 
-/** Seconds, rounded down. */
+/** Seconds, rounded down. After the first minute it has the clock's form, as the times in the list of changes do. */
 function formatPlayhead(time: number, digits: number): string {
+  if (time >= MINUTE) return formatClock(time).replace(/\d{3}$/, (decimals) => decimals.slice(0, digits));
   return (Math.floor(time / 10 ** (6 - digits)) / 10 ** digits).toFixed(digits);
 }
 

@@ -33,7 +33,7 @@ export function createMarkerRow(tokens: Tokens): (ctx: Measurer, view: ScrubberV
     const pins = view.pins.map((time) => ({ left: xOf(plot, time), right: xOf(plot, time) + PIN_WIDTH }));
     // While the future is withheld, each paint has a new prefix of the timeline, which its lengths identify.
     const content = [wholeTimeline, timeline.events.length, timeline.bands.length, timeline.segments.length, ...violations];
-    const room = [width, plot.from, plot.to, plot.right, ...view.pins];
+    const room = [width, plot.from, plot.to, plot.left, plot.right, ...view.pins];
     const { all, drawn } = cachedLayout([messages, tokens.version(), ...content, ...room], () => {
       // The playhead usually rests at live time, where it must hide no label.
       const right = Math.min(width, xOf(plot, wholeTimeline.live) - PLAYHEAD_RADIUS);

@@ -101,7 +101,7 @@ function labelledLeader(bands: readonly TermBand[], index: number, from: number)
 }
 
 /** The same action on several members at one instant, as in Crash all, becomes one event that names them all. */
-function mergeSimultaneous(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
+export function mergeSimultaneous(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
   const merged = new Map<TimelineEvent | string, TimelineEvent>();
   for (const event of events) {
     const { time, action } = event;

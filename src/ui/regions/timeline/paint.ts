@@ -5,7 +5,7 @@
 import { bandLeaderAt } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { xOf } from './geometry.ts';
-import { drawMarkers, drawPlayhead, fontOf } from './paintMarkers.ts';
+import { drawMarkers, drawPlayhead, fontOf, LABELS_BASELINE } from './paintMarkers.ts';
 import type { Context2D, MarkerRow, ScrubberView, Strip } from './scrubberView.ts';
 
 /** Height of the scrubber's strip of term bands, px. */
@@ -29,6 +29,7 @@ export function paintScrubber(ctx: CanvasRenderingContext2D, view: ScrubberView,
   }
   drawUnsimulated(ctx, view, strip, Math.max(now, head), tokens);
   drawMarkers(ctx, row.drawn, view.playhead, strip, tokens);
+  drawBefore(ctx, view, tokens);
   drawMissing(ctx, view, strip, replayedX, tokens);
   drawPlayhead(ctx, view, strip, head, tokens, row.time);
 }
@@ -62,6 +63,7 @@ function drawRun(ctx: Context2D, view: ScrubberView, strip: Strip, tokens: Token
 
 /** Draws a dotted line for the time that has not been simulated yet. */
 function drawUnsimulated(ctx: Context2D, view: ScrubberView, strip: Strip, from: number, tokens: Tokens): void {
+  if (from + 8 >= view.plot.right) return;
   ctx.strokeStyle = tokens.text('--border-2');
   ctx.lineWidth = 1.5;
   ctx.lineCap = 'round';
@@ -73,6 +75,13 @@ function drawUnsimulated(ctx: Context2D, view: ScrubberView, strip: Strip, from:
   ctx.stroke();
   ctx.setLineDash([]);
   ctx.lineCap = 'butt';
+}
+
+function drawBefore(ctx: Context2D, { before }: ScrubberView, tokens: Tokens): void {
+  if (before === undefined) return;
+  ctx.font = fontOf(tokens, 400, '--font-ui');
+  ctx.fillStyle = tokens.text('--text-2');
+  ctx.fillText(before.text, before.x, LABELS_BASELINE);
 }
 
 /** Explains why part of the past cannot be reached yet, if the text fits. */

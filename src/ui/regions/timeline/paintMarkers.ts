@@ -7,6 +7,7 @@ import type { Context2D, ScrubberView, Strip } from './scrubberView.ts';
 
 /** The labels end here, above the scrubber's strip of terms, px. */
 export const LABELS_BOTTOM = 20;
+export const LABELS_BASELINE = 18.2;
 
 const LINE_WIDTHS: Readonly<Record<Marker['kind'], number>> = { violation: 1.75, fault: 1.75, term: 1.5, action: 1, command: 1 };
 
@@ -33,7 +34,7 @@ export function drawMarkers(
     if (isCovered) continue;
     if (label !== undefined) {
       ctx.font = labelFont(tokens, marker);
-      ctx.fillText(label.text, label.left, 18.2);
+      ctx.fillText(label.text, label.left, LABELS_BASELINE);
     }
     if (sharesSymbol) continue;
     if (kind === 'violation') drawWarningSign(ctx, x, tokens);

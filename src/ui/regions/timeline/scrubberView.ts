@@ -25,6 +25,8 @@ export interface ScrubberView {
   readonly timeText: string;
   readonly missing?: RunState['missing'];
   readonly plot: Plot;
+  /** The label that says how much of the run lies before the plot. */
+  readonly before?: { readonly text: string; readonly x: number } | undefined;
   readonly width: number;
   readonly height: number;
   readonly messages: Messages;

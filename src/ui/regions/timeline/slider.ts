@@ -20,7 +20,7 @@ export function sliderProps(label: string) {
 /** Writes the values directly to the DOM, and only when they may have changed. */
 export function updateSliderValues(element: HTMLElement | null, run: Run, disclosure: Disclosure, { chrome }: Messages): void {
   if (element === null) return;
-  const { revision, playing, missing } = run.state();
+  const { revision, playing, missing, atLive } = run.state();
   const playhead = run.playhead();
   const stamp = `${revision} ${disclosure.future} ${missing?.percent} ${playing ? '' : playhead} ${chrome.timeline}`;
   if (element.dataset.stamp === stamp) return;
@@ -28,8 +28,10 @@ export function updateSliderValues(element: HTMLElement | null, run: Run, disclo
   const band = disclosedTimeline(run, disclosure).bands.findLast((candidate) => candidate.from <= playhead);
   const leader = band && run.frame().members[bandLeaderAt(band, playhead) - 1];
   const text = band === undefined ? '' : chrome.band(band.term, leader?.name ?? '');
+  const clock = formatClock(playhead);
+  const time = atLive || !disclosure.future ? clock : chrome.timelineValue(clock, chrome.ago(run.live() - playhead));
   element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
   element.setAttribute('aria-valuemax', String(Math.round(run.timeline().live / 1000)));
   element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
-  element.setAttribute('aria-valuetext', chrome.timelineValue(formatClock(playhead), text));
+  element.setAttribute('aria-valuetext', chrome.timelineValue(time, text));
 }

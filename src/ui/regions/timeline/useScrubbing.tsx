@@ -1,10 +1,14 @@
 /** Handles the pointer and the keys on the timeline, which move the playhead and name the markers. */
 
-import { type KeyboardEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
+import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import { clamp } from '../../../base/index.ts';
+import type { TimelineEvent } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
+import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.tsx';
 import { startDrag } from '../../core/drag.ts';
 import { useRun } from '../../core/hooks.ts';
 import { createScrub, movePlayhead } from '../../core/run/movePlayhead.ts';
+import { edgesOf, everyFrame, scrollSpeedAt } from './edgeScroll.ts';
 import { type Plot, timeOf } from './geometry.ts';
 import { MarkerTooltip, type PointedMarker } from './MarkerTooltip.tsx';
 import { areTogether, type MarkerLayout, markerAt, type PlacedMarker } from './markerLayout.ts';
@@ -33,6 +37,9 @@ export function useScrubbing(
   const run = useRun();
   const markers = useRef<() => MarkerLayout>(() => ({ all: [], drawn: [] }));
   const [pointed, setPointed] = useState<PointedMarker>();
+  const disclosure = useDisclosure();
+  const stopScrolling = useRef<() => void>(undefined);
+  useEffect(() => () => stopScrolling.current?.(), []);
   const closeTooltip = () => setPointed(undefined);
   const seek = (time: number) => movePlayhead(run, scheduler, time);
 
@@ -59,8 +66,12 @@ export function useScrubbing(
   }
 
   /** This measures the canvas, so the moves of a drag must not call it. */
-  function hitTest({ clientX, clientY, pointerType, currentTarget }: PointerEvent) {
-    const { left, top } = (canvas.current ?? currentTarget).getBoundingClientRect();
+  function hitTest({
+    clientX,
+    clientY,
+    pointerType,
+  }: Pick<PointerEvent, 'clientX' | 'clientY'> & { readonly pointerType: string }) {
+    const { left = 0, top = 0 } = canvas.current?.getBoundingClientRect() ?? {};
     const radius = pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
     const x = (clientX - left) / markerScale();
     const y = (clientY - top) / markerScale();
@@ -70,21 +81,55 @@ export function useScrubbing(
   function onPointerDown(event: PointerEvent): void {
     const { left, radius, marker } = hitTest(event);
     const scrub = createScrub(run, scheduler, closeTooltip);
-    const timeAt = ({ clientX }: { readonly clientX: number }) => timeOf(plot.current, clientX - left);
+    let x = event.clientX - left;
+    let hasScrolled = false;
+    const speed = () => scrollSpeedAt(plot.current, run.live(), x);
+
+    function scroll(elapsedMs: number): void {
+      if (speed() === 0) return;
+      hasScrolled = true;
+      scrub.moveTo(run.playhead() + speed() * elapsedMs);
+    }
+
+    function endScrolling(): void {
+      stopScrolling.current?.();
+      stopScrolling.current = undefined;
+    }
+
     startDrag(event.currentTarget, event.nativeEvent, {
-      tolerance: marker === undefined ? 0 : radius,
+      tolerance: marker === undefined && speed() >= 0 ? 0 : radius,
       onStart() {
         // A finger cannot hover, so its press names the marker.
         pointAt(event.pointerType === 'touch' ? marker : undefined);
-        seek(marker === undefined ? timeAt(event) : seekTimeOf(marker));
+        // Left of the span, a press goes to the latest action that is out of view.
+        const target = marker ?? (speed() < 0 ? actionBefore(plot.current.from) : undefined);
+        seek(target === undefined ? timeOf(plot.current, x) : seekTimeOf(target));
       },
       onMove(move) {
         closeTooltip();
-        scrub.moveTo(timeAt(move));
+        x = move.clientX - left;
+        if (speed() === 0) endScrolling();
+        if (stopScrolling.current !== undefined) return;
+        const edges = edgesOf(plot.current, run.live());
+        scrub.moveTo(timeOf(plot.current, clamp(x, edges.left, edges.right)));
+        if (speed() !== 0) stopScrolling.current = everyFrame(scroll);
       },
-      onDrop: scrub.drop,
-      onCancel: scrub.cancel,
+      onDrop(drop) {
+        endScrolling();
+        scrub.drop();
+        // The user has looked for a demo, so a marker under the pointer stands for its exact start.
+        const found = hasScrolled && speed() === 0 ? hitTest(drop).marker : undefined;
+        if (found !== undefined) seek(seekTimeOf(found));
+      },
+      onCancel() {
+        endScrolling();
+        scrub.cancel();
+      },
     });
+  }
+
+  function actionBefore(time: number): TimelineEvent | undefined {
+    return disclosedTimeline(run, disclosure).events.findLast((action) => action.time < time);
   }
 
   function onPointerMove(event: PointerEvent): void {
@@ -98,12 +143,17 @@ export function useScrubbing(
   function onKeyDown(event: KeyboardEvent): void {
     const playhead = run.playhead();
     const { all } = markers.current();
-    const marker = {
-      ArrowUp: all.find(({ time }) => time > playhead),
-      ArrowDown: all.findLast(({ time }) => time < playhead),
+    const { from, to: end } = plot.current;
+    // Only the visible span has markers. Beyond its ends, the arrows go from action to action.
+    const beyond = disclosedTimeline(run, disclosure).events.filter(({ time }) => time < from || time > end);
+    const times = [...all, ...beyond].map(({ time }) => time).sort((a, b) => a - b);
+    const markerTime = {
+      ArrowUp: times.find((time) => time > playhead),
+      ArrowDown: times.findLast((time) => time < playhead),
     }[event.key];
-    const to = marker?.time ?? { PageUp: playhead - SECOND, PageDown: playhead + SECOND, Home: 0, End: run.live() }[event.key];
-    pointAt(marker);
+    const to = markerTime ?? { PageUp: playhead - SECOND, PageDown: playhead + SECOND, Home: 0, End: run.live() }[event.key];
+    const isAtMarker = ({ time }: PlacedMarker) => time === markerTime;
+    pointAt(event.key === 'ArrowUp' ? all.find(isAtMarker) : all.findLast(isAtMarker));
     if (to === undefined) return;
     event.preventDefault();
     seek(to);

@@ -2,15 +2,17 @@
 
 import { type MouseEvent, useRef } from 'react';
 import { Button, IconButton } from '../../components/Button.tsx';
-import { type BarItem, FullForm } from '../../components/bar/Bar.tsx';
+import { type BarItem, FullForm, ShortFormIcon } from '../../components/bar/Bar.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
+import { StableLabel } from '../../components/StableLabel.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { useIsPastMarked } from '../../core/useIsPastMarked.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommandMenu, useCommandItems } from './CommandMenu.tsx';
 import { priorityOf } from './priorities.ts';
@@ -120,9 +122,10 @@ function Clock() {
   const messages = useMessages();
   const run = useRun();
   const digits = useRef<HTMLSpanElement>(null);
+  const isPastMarked = useIsPastMarked();
   usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
   return (
-    <time className={styles.clock} title={messages.chrome.clock} data-clock>
+    <time className={styles.clock} data-in-past={isPastMarked || undefined} title={messages.chrome.clock} data-clock>
       <span className={styles.digits} translate="no" ref={digits} suppressHydrationWarning>
         {formatClock(run.playhead())}
       </span>
@@ -165,10 +168,10 @@ function LiveIndicator() {
   const { chrome } = useMessages();
   const run = useRun();
   const { scheduler } = useApp();
+  const isPastMarked = useIsPastMarked();
   const atLive = useRunState((state) => state.atLive);
   const playing = useRunState((state) => state.playing);
   const isShown = useDrawn().timeline || !atLive;
-  const label = <FullForm>{chrome.live}</FullForm>;
   return (
     <div className={isShown ? undefined : styles.reserved} data-live={isShown ? atLive : undefined}>
       {atLive ? (
@@ -178,10 +181,15 @@ function LiveIndicator() {
           title={playing ? chrome.live : chrome.pausedAtLatest}
         >
           <i className={styles.dot} />
-          {label}
+          <FullForm>
+            <span className={styles.liveLabel}>
+              <StableLabel among={[chrome.live, chrome.backToLive]}>{chrome.live}</StableLabel>
+            </span>
+          </FullForm>
         </span>
       ) : (
         <Button
+          className={isPastMarked ? styles.past : undefined}
           data-action="live"
           aria-label={chrome.backToLive}
           title={`${chrome.backToLive} (L)`}
@@ -190,8 +198,10 @@ function LiveIndicator() {
             scheduler.wake();
           }}
         >
-          <Icon name="live" />
-          {label}
+          <ShortFormIcon>
+            <Icon name="live" />
+          </ShortFormIcon>
+          <FullForm>{chrome.backToLive}</FullForm>
         </Button>
       )}
     </div>

@@ -2,12 +2,15 @@
 /** The list of changes over a running cluster: when the page has it, and what its rows say. */
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
+import { PUT } from '../../../../scripts/bench/putWorkload.ts';
 import { ENGLISH, formatChangeRow, loadMessages } from '../../../../src/i18n/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { DrawnContext } from '../../../../src/ui/core/views/drawnContext.ts';
 import { drawnIn, type ViewMode } from '../../../../src/ui/core/views/drawnParts.ts';
 import { Changes } from '../../../../src/ui/regions/changes/Changes.tsx';
+import type { ListRow } from '../../../../src/ui/regions/changes/listRows.ts';
+import { useListRows } from '../../../../src/ui/regions/changes/useListRows.ts';
 import { replaceRun } from '../../../../src/ui/session/replaceRun.ts';
 import { changeRowsOf } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
@@ -44,6 +47,11 @@ function show(app: AppServices, viewMode: ViewMode = 'detailed'): (selector: str
   };
 }
 
+/** The rows of the actions, without their times. */
+function actionsOf(app: AppServices): string[] {
+  return show(app)('[data-row="action"]').map((text) => text.replace(/( ·)? \d\d:\d\d$/, ''));
+}
+
 async function enter(app: AppServices, line: string, seconds: number): Promise<void> {
   const consoles = consolesOf(app).getState();
   consoles.submit(consoles.activateIdle(), line);
@@ -52,11 +60,10 @@ async function enter(app: AppServices, line: string, seconds: number): Promise<v
 
 test('names the clients of commands once there are several', async () => {
   const app = await openCluster();
-  const read = show(app);
   await enter(app, 'watch pet', 0.2);
-  expect(read('[data-row="action"]')).toEqual(['You watch pet']);
+  expect(actionsOf(app)).toEqual(['You watch pet']);
   await enter(app, 'put pet cat', 0.2);
-  expect(read('[data-row="action"]')).toEqual(['You watch pet client 1', 'You put pet cat client 2']);
+  expect(actionsOf(app)).toEqual(['You watch pet client 1', 'You put pet cat client 2']);
 });
 
 async function lastActionInChinese(app: AppServices): Promise<string | undefined> {
@@ -82,7 +89,7 @@ test.each<[string, string, (actions: AppServices['actions']) => void]>([
   await pass(app, 6);
   act(app.actions);
   await pass(app, 0.9);
-  expect(show(app)('[data-row="action"]')).toEqual([`You ${english}`]);
+  expect(actionsOf(app)).toEqual([`You ${english}`]);
   expect(await lastActionInChinese(app)).toBe(chinese);
 });
 
@@ -102,7 +109,7 @@ test.each([
 ])('the row of `fault %s` names its members, direction and time', async (lines, english, chinese) => {
   const app = await openCluster(5);
   for (const line of lines.split('; ')) await enter(app, `fault ${line}`, 0.1);
-  expect(show(app)('[data-row="action"]').at(-1)).toBe(`You ${english}`);
+  expect(actionsOf(app).at(-1)).toBe(`You ${english}`);
   expect(await lastActionInChinese(app)).toContain(chinese);
 });
 
@@ -122,10 +129,10 @@ test('a row says who acted, and names nobody if that is unknown', async () => {
     await pass(app, 0.1);
   }
   const unknown = ['member list client 7', 'Crash n4, n5'];
-  expect(show(app)('[data-row="action"]')).toEqual(['You Crash n2', 'Script Start n2', 'Chaos Pause n3', ...unknown]);
+  expect(actionsOf(app)).toEqual(['You Crash n2', 'Script Start n2', 'Chaos Pause n3', ...unknown]);
   replaceRun(app, { run: openInlineRun(run.scenario, run.journal(), run.live()), activity: { type: 'free' } });
   await pass(app, 0.1);
-  expect(show(app)('[data-row="action"]')).toEqual(['Crash n2', 'Start n2', 'Pause n3', ...unknown]);
+  expect(actionsOf(app)).toEqual(['Crash n2', 'Start n2', 'Pause n3', ...unknown]);
 });
 
 test('a fault that waits for Play has its actor and its links', async () => {
@@ -139,18 +146,46 @@ test('a fault that waits for Play has its actor and its links', async () => {
     latency: 5_000,
   });
   expect(runOf(app).state().waiting).toHaveLength(1);
-  expect(show(app)('[data-row="action"]')).toEqual([expect.stringMatching(/^You .*5 ms.* n1 → n2, n3$/)]);
+  expect(actionsOf(app)).toEqual([expect.stringMatching(/^You .*5 ms.* n1 → n2, n3$/)]);
 });
 
-test('says that older changes are no longer listed', async () => {
+test('actions have their time, and in the past the later ones follow', async () => {
+  const app = await openCluster();
+  const run = runOf(app);
+  const read = show(app);
+  await enter(app, 'put pet cat', 2);
+  await enter(app, 'fault stop 2,3', 2);
+  await enter(app, 'fault start 2', 0.1);
+  expect(read('[data-row="action"]')).toEqual(['You put pet cat 00:02', 'You Crash n2, n3 00:04', 'You Start n2 00:06']);
+  expect(read('[data-row="later"]')).toEqual([]);
+  run.seek(3_000_000);
+  expect(read('[data-row="later"]')).toEqual(['Later Crash n2, n3 00:04', 'Later Start n2 00:06']);
+  expect(read('[aria-selected="true"]')).toEqual(read('[data-row="change"]').slice(-1));
+});
+
+test('keeps the actions whose changes are no longer listed', async () => {
   const app = await openCluster();
   const read = show(app);
   expect(read('p')[0]).toBe(ENGLISH.changes.empty);
   await enter(app, 'put pet cat', 0.2);
   expect(read('p:not([data-now])')).toEqual([]);
-  runOf(app).actAll(Array.from({ length: 200 }, (_, i) => ({ type: i % 2 === 0 ? 'pause' : 'resume', member: 3 })));
+  runOf(app).actAll(Array.from({ length: 120 }, (_, i) => ({ ...PUT, call: 1_000 + i })));
   await pass(app, 0.1);
   expect(read('p')[0]).toBe(ENGLISH.changes.truncated);
+  let rows: readonly ListRow[] = [];
+  function Probe() {
+    rows = useListRows().rows;
+    return undefined;
+  }
+  flushSync(() =>
+    createTestRoot(document.createElement('div'), { usesAct: false }).render(
+      <AppProvider app={app}>
+        <Probe />
+      </AppProvider>,
+    ),
+  );
+  expect(rows[0]).toMatchObject({ type: 'earlier', event: { text: 'put pet cat' } });
+  expect(rows.map(({ id }) => id)).toEqual([...new Set(rows.map(({ id }) => id))].sort((a, b) => a - b));
 });
 
 test('a note keeps the quorum card', async () => {

@@ -5,6 +5,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatTime.ts';
+import { scrollSpeedAt } from '../../../../src/ui/regions/timeline/edgeScroll.ts';
 import { type Plot, spanFor, ticksOf, tickText, timeOf, xOf } from '../../../../src/ui/regions/timeline/geometry.ts';
 
 describe('spanFor', () => {
@@ -34,6 +35,21 @@ describe('spanFor', () => {
   it('does not move while the playhead is dragged inside it', () => {
     const span = spanFor(40_000_000, 40_000_000, undefined, undefined);
     expect(spanFor(20_000_000, 40_000_000, undefined, span)).toEqual(span);
+  });
+});
+
+describe('a drag beyond an end', () => {
+  const plot: Plot = { from: 600_000_000, to: 645_000_000, left: 100, right: 600 };
+
+  it('covers ten minutes in three seconds, but is slow just beyond the end', () => {
+    expect(3_000 * scrollSpeedAt(plot, 640_000_000, 50)).toBeLessThan(-600_000_000);
+    expect(1_000 * scrollSpeedAt(plot, 640_000_000, 98)).toBeGreaterThan(-10_000_000);
+  });
+
+  it('scrolls only where the run continues', () => {
+    const directions = (shown: Plot, live: number) => [0, 300, 610].map((x) => Math.sign(scrollSpeedAt(shown, live, x)));
+    expect(directions(plot, 640_000_000)).toEqual([-1, 0, 0]);
+    expect(directions({ ...plot, from: 0 }, 900_000_000)).toEqual([0, 0, 1]);
   });
 });
 

@@ -5,6 +5,7 @@ import { Toasts } from '../../../components/Toasts.tsx';
 import { isListShown } from '../../../core/arrangement/arrange.ts';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement } from '../../../core/hooks.ts';
+import { useIsPastMarked } from '../../../core/useIsPastMarked.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { Headline } from '../../../regions/headline/Headline.tsx';
 import { QuickActions } from '../../../regions/headline/QuickActions.tsx';
@@ -20,13 +21,14 @@ export const ClusterColumn = memo(function ClusterColumn({ hasHeadline }: { read
   const hasRevisions = useArrangement(({ desktop }) => isStoreColumn(desktop.column));
   const isLogBelow = useArrangement(({ desktop }) => desktop.isLogBelowStage);
   const actionsForm = useArrangement(({ desktop }) => (desktop.hasTwoActionRows ? 'twoRows' : 'belowStage'));
+  const isPastMarked = useIsPastMarked();
   const { hasActions } = useHeadlineParts();
   return (
     <div className={styles.column}>
       {hasHeadline && <HeadlineArea form="box" />}
       <div className={styles.stage} data-maximizable="stage">
         <StageArea>
-          <Stage animatesResize={isStop} hasMiniLogs={hasMiniLogs} hasRevisions={hasRevisions} />
+          <Stage animatesResize={isStop} hasMiniLogs={hasMiniLogs} hasRevisions={hasRevisions} isPastMarked={isPastMarked} />
         </StageArea>
         {isLogBelow && (
           <Area region="log" className={styles.logBelow}>

@@ -3,6 +3,7 @@ import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
+import { useIsPastMarked } from '../../../core/useIsPastMarked.ts';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { Stage } from '../../../regions/stage/Stage.tsx';
 import { Area, StageArea } from '../parts/areas.tsx';
@@ -22,9 +23,10 @@ export function PhonePicture({ hasTabs, hasChoice }: PhonePictureProps) {
   const hasLog = useArrangement((shown) => shown.hasInlineLog);
   const isStop = useArrangement((shown) => shown.isStop);
   const isAboutLog = useArrangement(({ subject }) => subject?.region === 'log');
+  const isPastMarked = useIsPastMarked();
   const cluster = (
     <StageArea>
-      <Stage animatesResize={isStop} hasMiniLogs={!hasLog} hasRevisions={view === 'store'} />
+      <Stage animatesResize={isStop} hasMiniLogs={!hasLog} hasRevisions={view === 'store'} isPastMarked={isPastMarked} />
     </StageArea>
   );
   // A challenge only offers the log, which the tab bar does too.

@@ -49,12 +49,14 @@ export interface PlacedPartition extends NetworkPicture {
   readonly letters: ReadonlyMap<number, string>;
 }
 
+/** @param taken the rectangles that the labels must avoid */
 export function placePartition(
   frame: PartitionFacts,
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'groupAbility' | 'oneWay'>,
   hasIslandLabels = true,
   hasListBelow = false,
+  taken: readonly Rect[] = [],
 ): PlacedPartition {
   const network = placeNetwork(frame, layout);
   const { shape, walls: placedWalls, cells, oneWayArc } = network;
@@ -62,7 +64,7 @@ export function placePartition(
   const lines = placedWalls.flatMap((wall) => wall.pieces);
   const captions: Rect[] = [];
   const placerAmong = (walls: readonly Segment[]) =>
-    createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: [maximizeButtonRect(layout), ...captions] });
+    createPlacer({ ring: layout, links: linkSegments(layout), walls, labels: [maximizeButtonRect(layout), ...taken, ...captions] });
   // Walls choose first, since their buttons have the fewest positions.
   const walls = placedWalls.map((wall): WallView => {
     const place = placerAmong(lines.filter((line) => !wall.pieces.includes(line)));

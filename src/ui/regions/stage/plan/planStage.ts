@@ -14,6 +14,7 @@ import { faultLabelsOf, type LinkFacts } from './faultTexts.ts';
 import { moveButtonRects } from './moveButtonRects.ts';
 import { type PlacedFaultLabel, placeFaultLabels } from './placeFaultLabels.ts';
 import { type PartitionFacts, type PlacedPartition, placePartition } from './placePartition.ts';
+import { type PlacedPastNote, placePastNote } from './placePastNote.ts';
 import { placeUnplacedMembers, type UnplacedMark } from './placeUnplacedMembers.ts';
 
 export type NetworkFacts = PartitionFacts & LinkFacts & { readonly unplaced: UnplacedMembers };
@@ -42,6 +43,7 @@ export interface StageRequest {
   readonly drawn: Drawn;
   readonly showsMoveButtons: boolean;
   readonly isPhone: boolean;
+  readonly hasPastNote?: boolean;
   /** Cards that have no room merge or stand apart from their members, so that the members need not shrink for a list. */
   readonly mayMergeCards: boolean;
 }
@@ -53,6 +55,7 @@ export interface StagePlan extends Pick<StageRequest, 'mayMergeCards'>, Pick<Pla
   readonly labels: readonly Rect[];
   readonly listHeight: number;
   readonly hasList: boolean;
+  readonly pastNote: PlacedPastNote | undefined;
   readonly partition: PlacedPartition;
   readonly faultLabels: readonly PlacedFaultLabel[];
   readonly unplaced: UnplacedMembers;
@@ -62,10 +65,12 @@ export interface StagePlan extends Pick<StageRequest, 'mayMergeCards'>, Pick<Pla
 /** @param layout replaces the members' final positions while they move */
 export function planStage(request: StageRequest, layout = placeMembers(request.members)): StagePlan {
   const { network, messages, drawn, showsMoveButtons, mayMergeCards } = request;
-  const { listHeight, listWidth } = request.members;
-  const partition = placePartition(network, layout, messages.stage, drawn.quorum === true, listHeight > 0);
+  const { listHeight, listWidth, charWidth } = request.members;
+  const pastNote = request.hasPastNote ? placePastNote(layout, messages, charWidth, request.isPhone) : undefined;
+  const taken = pastNote === undefined ? [] : [pastNote];
+  const partition = placePartition(network, layout, messages.stage, drawn.quorum === true, listHeight > 0, taken);
   const { lines: walls, cutLinks } = partition;
-  const labels = [...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
+  const labels = [...taken, ...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
   if (!request.isPhone) labels.push(maximizeButtonRect(layout));
   const { unplaced } = network;
   const unplacedMark = placeUnplacedMembers(
@@ -82,6 +87,7 @@ export function planStage(request: StageRequest, layout = placeMembers(request.m
     layout,
     listHeight,
     hasList: listHeight + listWidth > 0,
+    pastNote,
     partition,
     faultLabels,
     unplaced,
