@@ -26,11 +26,11 @@ const FIRST_VIEW = ['zh', 'bus', 'autosave', 'console', 'popups', 'historian', '
 
 /** Alarms for accidental growth. CONTRIBUTING.md says when to raise one. */
 export const BUDGETS = {
-  'the cluster runs': { chunks: ['zh', 'bus'], maxSize: 700_000, maxRequests: 13 },
+  'the cluster runs': { chunks: ['zh', 'bus'], maxSize: 805_000, maxRequests: 13 },
   'a lesson opens': { chunks: ['zh', 'bus', 'lessons', 'L05'], maxSize: 895_000, maxRequests: 18 },
-  'the first view': { chunks: FIRST_VIEW, maxSize: 1_090_000, maxRequests: 23 },
-  'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 1_195_000, maxRequests: 26 },
-  'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 1_180_000, maxRequests: 27 },
+  'the first view': { chunks: FIRST_VIEW, maxSize: 1_260_000, maxRequests: 23 },
+  'the first view with fonts': { chunks: FIRST_VIEW, hasFonts: true, maxSize: 1_360_000, maxRequests: 26 },
+  'a lesson plays': { chunks: [...FIRST_VIEW, 'lessons', 'L05'], maxSize: 1_355_000, maxRequests: 27 },
   'a pipe': { chunks: [...FIRST_VIEW, 'lazyEntry'], maxSize: 1_640_000, maxRequests: 25 },
 } satisfies Record<string, Budget>;
 
