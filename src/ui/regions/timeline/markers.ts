@@ -90,12 +90,13 @@ function termMarkers({ chrome }: Messages, bands: readonly TermBand[], span: Spa
 
 /**
  * The leader in the label of a band that is visible from `from`; 0 = none. Undefined where "no leader" would mislead: the term may
- * have had one before the run began, or an earlier term's leader still leads.
+ * have had one before the run began or before `from`, or an earlier term's leader still leads.
  */
 function labelledLeader(bands: readonly TermBand[], index: number, from: number): number | undefined {
   const band = bands[index];
   if (band === undefined) return undefined;
-  if (band.leader > 0) return bandLeaderAt(band, from);
+  const isLatestTerm = index === bands.length - 1;
+  if (band.leader > 0) return bandLeaderAt(band, from) || (isLatestTerm ? 0 : undefined);
   const led = bands.findLast(({ leader }, i) => i < index && leader > 0);
   return band.from === bands[0]?.from || (led !== undefined && bandLeaderAt(led, Math.max(from, band.from)) > 0) ? undefined : 0;
 }

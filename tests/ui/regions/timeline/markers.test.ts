@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, type CallAction, freshScenario, PAGE_CLIENT, SECOND } from '../../../../src/sim/index.ts';
 import { visibleMarkers } from '../../../../src/ui/regions/timeline/markers.ts';
+import type { TermBand } from '../../../../src/view/index.ts';
 import { openInlineRun, put } from '../../inlineRun.ts';
 
 const SPAN = { from: 0, to: 3 * SECOND };
@@ -42,6 +43,13 @@ test('"no leader" is said neither of the initial term nor while an earlier leade
   const markers = visibleMarkers(ENGLISH, { bands, events: [] }, [], SPAN);
   expect(markers.map(({ name }) => name)).toEqual(['term 7', 'term 8: leader n1', 'term 9', 'term 10: no leader']);
   expect(markers[1]?.shortName).toBe('term 8');
+});
+
+test('a term whose leader fell before the visible span says "no leader" only until the next term', () => {
+  const fallen = { term: 5, from: -20, to: 10, leader: 1, ledUntil: -5 };
+  const names = (...bands: TermBand[]) => visibleMarkers(ENGLISH, { bands, events: [] }, [], SPAN).map(({ name }) => name);
+  expect(names(fallen)).toEqual(['term 5: no leader']);
+  expect(names(fallen, { term: 6, from: 10, to: 20, leader: 2 })).toEqual(['term 5', 'term 6: leader n2']);
 });
 
 test('a leadership transfer counts as an action, which keeps its label after later commands', () => {
