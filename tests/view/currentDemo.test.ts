@@ -54,6 +54,13 @@ test('a lease outlasts its request on the card, and an old keep-alive is quiet',
   expect(cards()).toEqual(['1 lease quiet', '2 put']);
 });
 
+test('the card of a renewal leaves when its lease expires', async () => {
+  const { enter, cards, grantedLease } = openLecture();
+  await enter('lease grant 6', 0.2, 1);
+  await enter(`lease keep-alive --once ${grantedLease()}`, 9, 1);
+  expect(cards()).toEqual([]);
+});
+
 test('clearing the screen removes the finished cards and the marks, and leaves the programs', async () => {
   const { run, enter, cards, subject } = openLecture();
   await enter('watch a', 0.2, 1);
@@ -66,14 +73,14 @@ test('clearing the screen removes the finished cards and the marks, and leaves t
   expect(cards(clearedAt), 'before the clearing').toEqual(['1 watch', '2 put']);
 });
 
-test('a result is current for two further actions', async () => {
+test('a result is current for one further action', async () => {
   const { run, enter } = openLecture();
   await enter('put a 1');
   const at = run.playhead() - 1;
   const seen = [];
-  for (const line of ['put b 1', 'fault isolate 2', 'get a']) {
+  for (const line of ['fault isolate 2', 'get a']) {
     await enter(line);
     seen.push(isCurrent(run.frame(), at));
   }
-  expect(seen).toEqual([true, true, false]);
+  expect(seen).toEqual([true, false]);
 });

@@ -6,8 +6,8 @@
 import type { Change } from '../frame/changeTypes.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 
-/** A demo may take this many actions after one of its results, as in a put on the other side of a partition and then a heal. */
-const ACTIONS_PER_DEMO = 2;
+/** A demo may take this many actions after one of its results, as in a put on the other side of a partition. */
+const ACTIONS_PER_DEMO = 1;
 
 /** Whether the user has neither acted nor cleared the screen since the virtual time `at`. */
 export function isLatest(frame: Frame, at: number, clearedAt = 0): boolean {

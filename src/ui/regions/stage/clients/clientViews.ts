@@ -145,7 +145,7 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
       const isQuiet = isPastStops && !named.has(call.client) && isOnlyWaiting(frame, call, clearedAt);
       if (endedAt === undefined || named.has(call.client))
         return { ...view, isFinished: false, isQuiet: isQuiet && isProgram(call) };
-      const isOld = isPastStops && !isLatest(frame, endedAt, clearedAt);
+      const isOld = isPastStops && (!isLatest(frame, endedAt, clearedAt) || isRenewalOfEndedLease(frame, call));
       // A keep-alive's calls end one by one, and a lease outlasts the request that granted it.
       if (hasLease(call)) return { ...view, isFinished: false, ...(isOld && !isRenewal(frame, call) && IDLE_LEASE), isQuiet };
       // The card of a failure shows where the request went, so it gives way to nothing.
@@ -184,6 +184,12 @@ function isProgram({ watched, command, partOf }: CallFrame): boolean {
 function isRenewal(frame: Frame, { id, endedAt }: CallFrame): boolean {
   const result = resultOf(frame, id);
   return result?.type === 'leaseRenewed' && frame.time - endedAt < (result.ttl * 1_000_000) / 2;
+}
+
+/** Its card would still say "renewed". */
+function isRenewalOfEndedLease(frame: Frame, { id }: CallFrame): boolean {
+  const result = resultOf(frame, id);
+  return result?.type === 'leaseRenewed' && !frame.leases.some((lease) => lease.id === result.lease);
 }
 
 export function describeClientFault({ faults }: Frame, client: number, { stage }: Messages): string | undefined {
