@@ -129,7 +129,12 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
         ];
       return [`TTL ${result.ttl} s`, `A lease of ${result.ttl} s was granted.`, `Its id is ${result.lease}${entry}.`];
     case 'leaseRenewed':
-      return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
+      if (result.key === undefined) return [`renewed, ${result.ttl} s`, `Lease ${result.lease} was renewed for ${result.ttl} s.`];
+      return [
+        `renewed, ${result.ttl} s`,
+        `The lease of ${result.key} was renewed for ${result.ttl} s.`,
+        `Without renewals, lease ${result.lease} expires, which deletes its keys.`,
+      ];
     case 'leaseRemaining':
       if (result.ttl < 0)
         return [

@@ -79,6 +79,12 @@ function describeOutcome(result: CommandResult, names: Names, who = ''): ResultW
         return ['准备中', spaced`${names.client(result.client)}已为“${result.command}”申请到 ${result.ttl} 秒的租约。`, logged];
       return [`TTL ${result.ttl} 秒`, spaced`${who}创建了一个 ${result.ttl} 秒的租约。`, `租约 ID 是 ${result.lease}${entry}。`];
     case 'leaseRenewed':
+      if (result.key !== undefined)
+        return [
+          `已续约，TTL ${result.ttl} 秒`,
+          spaced`${who}给 ${result.key} 的租约续了 ${result.ttl} 秒。`,
+          `一旦停止续约，租约 ${result.lease} 就会过期，绑定的 key 也会被删除。`,
+        ];
       return [`已续约，TTL ${result.ttl} 秒`, spaced`${who}续约成功，租约 ${result.lease} 的 TTL 重置为 ${result.ttl} 秒。`];
     case 'leaseRemaining':
       if (result.ttl < 0)

@@ -80,8 +80,8 @@ function askedKeyAfter(
   if (command !== undefined && request.type === 'leaseGrant') return '';
   if (request.type === 'put') return singleKeyOf(request);
   const named = request.type === 'txn' ? (request.success.find(({ type }) => type === 'put') ?? request.compare[0]) : request;
-  // The requests of a `lock` or `elect` have no timeout.
-  const isTyped = command === undefined && (timeout !== undefined || request.type === 'watch');
+  // The requests of a `lock` or `elect` have no timeout. Neither has a typed `watch` or `txn`.
+  const isTyped = command === undefined && (timeout !== undefined || request.type === 'watch' || request.type === 'txn');
   if (!isTyped || named === undefined) return before;
   return singleKeyOf(named) ?? before;
 }

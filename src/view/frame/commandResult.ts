@@ -66,7 +66,9 @@ export type ResultFacts =
       readonly stale?: MissedChange | undefined;
     }
   | { readonly type: 'compaction' }
-  | { readonly type: 'leaseGranted' | 'leaseRenewed'; readonly lease: string; readonly ttl: number }
+  | { readonly type: 'leaseGranted'; readonly lease: string; readonly ttl: number }
+  /** `key` is one of the lease's keys. */
+  | { readonly type: 'leaseRenewed'; readonly lease: string; readonly ttl: number; readonly key?: string | undefined }
   /** `ttl` is negative if the lease has run out and is not revoked yet. The leader of term `restartedIn` has restarted its TTL. */
   | { readonly type: 'leaseRemaining'; readonly lease: string; readonly ttl: number; readonly restartedIn?: number | undefined }
   | { readonly type: 'leaseRevoked'; readonly lease: string; readonly changes?: KeyChanges | undefined }

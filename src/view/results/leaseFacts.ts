@@ -1,4 +1,4 @@
-/** The facts about leases that no response reports: a stale list, a restarted TTL, and a key that a put has detached. */
+/** The facts about leases that no response reports: a stale list, a restarted TTL, and a key that is attached or detached. */
 
 import { firstWhere } from '../../base/index.ts';
 import type { EntryRecord } from '../../sim/index.ts';
@@ -49,6 +49,13 @@ export function restartingTerm(frame: Frame, lease: string, { generation, applie
   if (start === undefined || !isInherited(frame, lease, start, applied)) return undefined;
   const renewal = frame.callIndex.renewals.get(lease)?.findLast(({ at }) => at <= result.at);
   return (renewal?.at ?? 0) < start.at ? start.term : undefined;
+}
+
+/** The key that was attached to a lease first, if it is still attached at the index `applied`. */
+export function attachedKey({ leases }: Frame, { changes }: LogTables, lease: string, applied = 0): string | undefined {
+  const key = leases.find(({ id }) => id === lease)?.key;
+  const last = key === undefined ? undefined : changes.get(key)?.findLast(({ index }) => index <= applied);
+  return last?.lease === lease ? shortKey(last.key) : undefined;
 }
 
 /** The first key that an entry has put without its previous lease. */

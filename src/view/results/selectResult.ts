@@ -16,7 +16,7 @@ import { tablesOfCall } from '../frame/tablesAt.ts';
 import { blockingResultOf, contenderResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, tookEffectBefore } from './entryEffects.ts';
 import { falseCompareOf } from './falseCompare.ts';
-import { detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
+import { attachedKey, detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
 import { changedMember, wholeResultOf } from './typedCommands.ts';
 
@@ -120,6 +120,8 @@ function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): Comm
     }
     case 'leaseList':
       return { ...result, stale: isOneHistory ? missedLeaseChange(frame, call) : undefined };
+    case 'leaseRenewed':
+      return { ...result, key: isOneHistory ? attachedKey(frame, tables, result.lease, call.applied) : undefined };
     case 'leaseRemaining':
       return { ...result, restartedIn: restartingTerm(frame, result.lease, call) };
     case 'leaseRevoked':

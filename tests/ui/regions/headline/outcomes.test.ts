@@ -99,3 +99,22 @@ test.each([
   for (const line of ['txn', ...compares, '', '', 'put a 3', '']) await enter(line, 0.1);
   expect(headlineText(explain(run.frame()))).toContain(sentence);
 });
+
+test('after a txn that has changed nothing, the members show its key', async () => {
+  const { run, enter } = openCluster(3);
+  for (const line of ['put a 1', 'put b 1']) await enter(line);
+  for (const line of ['txn', 'value("a") = "2"', '', 'put a 3', 'put c 3', '', 'get a', '']) await enter(line, 0.1);
+  expect(keyInQuestion(run.frame(), false)).toBe('a');
+});
+
+test('a renewal names its lease’s key only while that key is attached', async () => {
+  const { run, enter, grantedLease } = openCluster(3);
+  await enter('lease grant 60');
+  const lease = grantedLease();
+  await enter(`put a 1 --lease=${lease}`);
+  await enter(`lease keep-alive --once ${lease}`);
+  expect(headlineText(explain(run.frame()))).toContain('The lease of a was renewed for 60 s.');
+  await enter('put a 2');
+  await enter(`lease keep-alive --once ${lease}`);
+  expect(headlineText(explain(run.frame()))).toContain(`Lease ${lease} was renewed for 60 s.`);
+});
