@@ -8,17 +8,18 @@ import { formatAction } from './formatAction.ts';
  * Empty if nothing is known.
  *
  * @param isPast for the scrollback, which must stay true after the cluster changes
- * @param outcome a sentence on what became of the request, which each language places before or after the advice
+ * @param outcome a sentence on what became of the request, which each language places first or last
  */
 export function formatDiagnosis(messages: Messages, diagnosis: Diagnosis, isPast: boolean, outcome = ''): string {
   const { diagnoses } = messages;
   const { member, request, obstacle, faults } = diagnosis;
-  const sentences = [
+  const causes = [
     request && diagnoses.request(request, isPast),
     obstacle && diagnoses.obstacle(member, obstacle, isPast, request),
     faults.length > 0 && diagnoses.faults(diagnosis, isPast),
-    ...diagnoses.ending(formatAdvice(messages, diagnosis, isPast), outcome),
   ];
+  const cause = causes.filter(Boolean).join(diagnoses.sentenceSeparator);
+  const sentences = diagnoses.order(cause, formatAdvice(messages, diagnosis, isPast), outcome);
   return sentences.filter(Boolean).join(diagnoses.sentenceSeparator);
 }
 

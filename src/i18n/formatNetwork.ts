@@ -20,7 +20,7 @@ export function formatNetwork(messages: Messages, shape: NetworkShape): { readon
   const sentence = (clause: string): string => messages.headline.sentence(capitalized(clause));
   return {
     statement: sentence(networkClause(messages, shape)),
-    details: detailClauses(messages, shape).map(sentence).join(messages.diagnoses.sentenceSeparator),
+    details: detailClauses(messages, shape).filter(Boolean).map(sentence).join(messages.diagnoses.sentenceSeparator),
   };
 }
 

@@ -54,6 +54,7 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
   [/不变式(\\u200b)?成立/, '安全检查通过'],
   [/回复/, '响应'],
   [/回放/, '重放'],
+  [/扣留/, '拦截'],
 ];
 
 const FILES = [

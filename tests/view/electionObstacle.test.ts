@@ -208,7 +208,7 @@ const disk = (member: number, syncTime: number | 'stall'): Fault => ({ type: 'di
 test.each<[string, string, string, readonly Fault[]]>([
   ['n2’s disk is stalled', 'n2’s disk is stalled', 'n2 的磁盘卡住', [disk(2, 'stall')]],
   ['n2 waits for a slow disk', 'n2 waits for a slow disk', 'n2 的磁盘太慢', [disk(2, 9 * SECOND)]],
-  ['1 of 3 is running, and 1 is paused', 'only 1 is running, and 1 is paused', '1 个已挂起', [{ type: 'pause', member: 2 }]],
+  ['1 of 3 is running, and 1 is paused', 'only 1 is running, and 1 is paused', 'n2 已挂起', [{ type: 'pause', member: 2 }]],
 ])('the list, the headline and Why? agree that %s', (short, long, chinese, faults) => {
   const cluster = scene(3);
   cluster.play(100, { type: 'crash', member: 3 }, ...faults);

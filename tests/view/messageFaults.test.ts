@@ -97,7 +97,7 @@ it.each([
 ])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {
   const description = describeFault({ type: 'hold', message: 'MsgApp', links: linksIn(links) ?? [] });
   const said = [ENGLISH, zh].map((messages) => formatAction(messages, description).done);
-  expect(said).toEqual([`Holding every MsgApp ${english}`, `开始扣留${chinese} MsgApp`]);
+  expect(said).toEqual([`Holding every MsgApp ${english}`, `开始拦截${chinese} MsgApp`]);
 });
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {

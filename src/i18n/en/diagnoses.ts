@@ -169,8 +169,8 @@ export const diagnoses = {
     const { named, more } = nameFaults(actions, faults, MAX_NAMED_FAULTS);
     return `Active faults${isPast ? ' at that point' : ''}: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`;
   },
-  /** Orders the last two sentences of a diagnosis. */
-  ending: (advice: string, outcome: string): readonly string[] => [advice, outcome],
+  /** Orders the parts of a diagnosis. */
+  order: (cause: string, advice: string, outcome: string): readonly string[] => [cause, advice, outcome],
   repair,
   starts,
   /** Without `isMinimal`, the repairs are enough, but not all of them may be needed. */

@@ -4,18 +4,18 @@ import type { ActionSubject, LinkGroup } from '../en/actionTexts.ts';
 import { spaced } from './clientName.ts';
 import { endsOf, messageActions } from './messageActions.ts';
 
-/** More groups of links than this are hard to follow in words, so only their members are named. */
+/** More groups of links than this are hard to follow in words, so the links are only counted. */
 const MAX_NAMED_GROUPS = 2;
 
-/** A noun phrase that begins with a member's name, such as "n1 与 n2、n3 之间的链路". */
+/** A noun phrase that begins with a member's name or a number, such as "n1 与 n2、n3 之间的链路". */
 export function describeLinks(groups: readonly LinkGroup[]): string {
   const { members, isComplete } = endsOf(groups);
   if (groups.length > 1 && isComplete) return `${members} 之间的所有链路`;
-  if (groups.length > MAX_NAMED_GROUPS) return `${members} 之间的部分链路`;
+  if (groups.length > MAX_NAMED_GROUPS) return `${groups.reduce((sum, { from, to }) => sum + from.length * to.length, 0)} 条链路`;
   const parts = groups.map(({ from, to, isOneWay }) =>
-    isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向的链路` : `${from.join('、')} 与 ${to.join('、')} 之间的链路`,
+    isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向` : `${from.join('、')} 与 ${to.join('、')} 之间`,
   );
-  return parts.join('和 ');
+  return `${parts.join('以及 ')}的链路`;
 }
 
 function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路'): string {
@@ -24,11 +24,22 @@ function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路')
   return name === '' ? unnamed : `${name} 的链路`;
 }
 
-/** States one thing of some links. Two groups get a clause each, because their names would run together. */
-function stateLinks(subject: ActionSubject, unnamed: string, state: string): string {
+/** Each of two groups gets a clause, because their names would run together. */
+function stateCuts(subject: ActionSubject): string {
   const { linkGroups } = subject;
-  if (subject.links === 'all' || linkGroups.length !== 2 || endsOf(linkGroups).isComplete) return linksOf(subject, unnamed) + state;
-  return `${describeLinks(linkGroups.slice(0, 1))}${state}，${describeLinks(linkGroups.slice(1))}也是如此`;
+  const isNamed = subject.links !== 'all' && linkGroups.length > 0 && linkGroups.length <= MAX_NAMED_GROUPS;
+  if (!isNamed || endsOf(linkGroups).isComplete) return `${linksOf(subject, '部分链路')}被切断`;
+  const clauses = linkGroups.map((group, index) => {
+    const also = linkGroups[index - 1]?.isOneWay === group.isOneWay ? '也' : '';
+    if (!group.isOneWay) return `${describeLinks([group])}${also}被切断`;
+    return `${group.from.join('、')} 到 ${group.to.join('、')} 的链路${also}单向中断`;
+  });
+  return clauses.join('，');
+}
+
+function latencyOf(subject: ActionSubject, unnamed?: string): string {
+  const links = linksOf(subject, unnamed);
+  return `${links}${links.endsWith('的链路') ? '' : '的'}延迟`;
 }
 
 export const actions: typeof english = {
@@ -139,7 +150,7 @@ export const actions: typeof english = {
     branchWithout: ({ name }) => `${name} 时钟未校正`,
   },
   cut: {
-    active: (subject) => stateLinks(subject, '部分链路', '被切断'),
+    active: stateCuts,
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: (subject) => spaced`已切断${linksOf(subject)}`,
@@ -157,7 +168,7 @@ export const actions: typeof english = {
   split: {
     active: ({ names, text }) => {
       if (text) return `网络分成了 ${text} 个分区`;
-      return names.length === 0 ? '出现了多处网络分区' : `网络分区把 ${names.join('、')} 与其他节点隔开`;
+      return names.length === 0 ? '网络被分割成多个分区' : `${names.join('、')} 与其他节点之间出现网络分区`;
     },
     label: () => ['分区'],
     done: () => '网络已分区',
@@ -171,10 +182,10 @@ export const actions: typeof english = {
     branchWithout: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
-    active: (subject) => stateLinks(subject, '所有链路', `延迟为 ${subject.text}`),
+    active: (subject) => `${latencyOf(subject, '所有链路')}为 ${subject.text}`,
     label: () => ['更改延迟'],
     done: (subject) =>
-      subject.variant === 'reset' ? spaced`已重置${linksOf(subject)}延迟` : spaced`已将${linksOf(subject)}延迟设为 ${subject.text}`,
+      subject.variant === 'reset' ? spaced`已重置${latencyOf(subject)}` : spaced`已将${latencyOf(subject)}设为 ${subject.text}`,
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     branchWithout: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },

@@ -52,7 +52,7 @@ export function describeBlocking(result: BlockingResult, names: Names): ResultWo
 
 function describeKeys(keys: RequestedRange): string {
   if (keys.is === 'all') return '所有 key';
-  if (keys.is === 'key') return ` ${keys.key} 这一个 key`;
+  if (keys.is === 'key') return ` ${keys.key} 这个 key`;
   if (keys.is === 'prefix') return `以 ${keys.prefix} 开头的 key`;
   return keys.is === 'from' ? ` ${keys.key} 及其后的所有 key` : ` ${keys.key} 到 ${keys.end} 之间的 key`;
 }

@@ -57,15 +57,19 @@ export function noMajority(shortage: VoterShortage, isPast: boolean, isSimple: b
   const ofSide = side === undefined ? '' : `${SIDES[side]}的 `;
   const voting = isSimple ? '有投票权的' : '投票';
   const total = `${ofSide}${voters} 个${hasLearner ? voting : ''}节点`;
-  return `${shortageCause(shortage, total)}，${isPast && isStill ? '仍然' : ''}凑不齐多数派。`;
+  const cause = shortageCause(shortage, total);
+  return isPast && isStill ? spaced`集群仍然凑不齐多数派，因为${cause}。` : `${cause}，凑不齐多数派。`;
 }
 
 function shortageCause({ cause, names, have, needed, voters, hasLearner, side }: VoterShortage, total = ''): string {
-  const paused = names.length === 0 ? '' : `，另有 ${names.length} 个已挂起`;
+  const isRest = cause === 'processes' && side === undefined && have + names.length === voters;
+  const several = isRest ? '其余都' : `另有 ${names.length} 个`;
+  const paused = names.length === 0 ? '' : `，${names.length === 1 ? `${names[0]} ` : several}已挂起`;
   const noun = hasLearner ? '投票节点' : '节点';
   switch (cause) {
     case 'processes':
-      if (names.length === voters) return total ? `${total}${voters === 1 ? '' : '全都'}被挂起` : `${names.join('、')} 已被挂起`;
+      if (names.length === voters) return voters === 1 ? `${names[0]} 已挂起` : `${total || `这些${noun}`}都已挂起`;
+      if (isRest && names.length === 1 && !total) return `${names[0]} 已挂起`;
       if (have === 0 && paused)
         return `${names.join('、')} 已挂起，${side === undefined ? '' : `${SIDES[side]}的`}其余${noun}都没有在运行`;
       if (have === 0) return `${side === undefined ? '' : `${SIDES[side]}中`}没有${noun}在运行`;
@@ -87,7 +91,8 @@ function electionFact(fact: ElectionObstacle): string {
       const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派。`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
       // An unsafe switch makes half of the voters a quorum.
       const goal = 2 * needed > voters ? '凑齐多数派' : '做出决定';
-      const rule = needed === voters && voters > 1 ? `必须全部在线才能${goal}` : `中要有 ${needed} 个才能${goal}`;
+      const state = fact.cause === 'processes' ? '在线' : '可用';
+      const rule = needed === voters && voters > 1 ? `必须全部${state}才能${goal}` : `中要有 ${needed} 个才能${goal}`;
       return `${among}${rule}，${spaced`但${shortageCause(fact)}`}${hasLearner ? '。Learner 没有投票权' : ''}`;
     }
     case 'unpromoted':
@@ -103,8 +108,14 @@ export function electionObstacle(fact: ElectionObstacle, _isPast: boolean): stri
   return `${electionFact(fact)}。`;
 }
 
+/** A run of this many consecutive members is named by its ends. */
+const MIN_RUN = 4;
+
 function starts({ verb, members, count }: Starts): string {
-  const any = members.length === 2 ? members.join(' 或 ') : `${members.join('、')} 中的任意${'一两三四五'[count - 1] ?? count}个`;
+  const first = Number(members[0]?.slice(1));
+  const isRun = members.length >= MIN_RUN && members.every((name, index) => name === memberName(first + index));
+  const among = isRun ? `${members[0]} 至 ${members.at(-1)}` : members.join('、');
+  const any = members.length === 2 ? members.join(' 或 ') : `${among} 中的任意 ${count} 个`;
   const targets = count === members.length ? members.join('、') : any;
   return verb === 'start' ? `启动 ${targets}` : spaced`让${targets}${verb === 'resume' ? '恢复运行' : '运行起来'}`;
 }
@@ -114,9 +125,9 @@ const REPAIRS: Partial<Record<ActionDescription['is'], string>> = {
   split: '修复分区',
   cut: '修复被切断的链路',
   slow: '把链路延迟恢复正常',
-  loss: '取消丢包',
-  duplicate: '取消消息重复',
-  reorder: '取消消息乱序',
+  loss: '关闭丢包模拟',
+  duplicate: '关闭消息重复模拟',
+  reorder: '关闭乱序模拟',
   workload: '停止后台负载',
 };
 
@@ -131,17 +142,39 @@ function repair(
   if (fault.startsWith('clock')) return `校正 ${ownersOf('clock').join('、')} 的时钟`;
   if (fault === 'isolate') return `解除对 ${ownersOf('isolate').join('、')} 的隔离`;
   const types = [...new Set(all.filter(({ is }) => is === fault).map(({ text }) => text))].join('、');
-  if (fault === 'hold') return `放行被扣留的 ${types}`;
-  if (fault === 'drop' || fault === 'dropNext') return `停止丢弃 ${types}`;
+  if (fault === 'hold') return `放行被拦截的 ${types}`;
+  if (fault === 'drop') return `停止丢弃 ${types}`;
+  if (fault === 'dropNext') return `撤销丢弃 ${types} 的设定`;
   if (fault === 'cut' && names.length > 0) return `修复 ${names.join(' 与 ')} 之间的链路`;
   return REPAIRS[fault] ?? `撤销“${active}”`;
 }
 
+/** Separates steps of which some may be unnecessary. `advice` introduces them as a list. */
+const LIST_SEPARATOR = '；';
+
 function allSteps(repairs: readonly string[], isMinimal: boolean, ask: string | undefined): string {
   const steps = ask === undefined ? repairs : [...repairs, `改连 ${ask}`];
-  if (steps.length < 2) return steps.join('');
-  return `${steps.slice(0, -1).join('，')}，并${steps.at(-1)}${isMinimal ? '' : '（未必每一步都需要）'}`;
+  if (!isMinimal) return steps.join(LIST_SEPARATOR);
+  const linked = steps.map((step, index) => {
+    const hasSameVerb = step[0] === steps[index - 1]?.[0];
+    if (hasSameVerb) return `再${step}`;
+    return index > 0 && index === steps.length - 1 ? `并${step}` : step;
+  });
+  return linked.join('，');
 }
+
+/** A way of several steps has a sentence to itself, so that its steps are not taken for alternatives. */
+function advice(allWays: readonly string[], isPast: boolean): string {
+  const ways = [...new Set(allWays)];
+  const main = ways.find((way) => way.includes('，') || way.includes(LIST_SEPARATOR)) ?? ways.join('，或者');
+  const others = ways.includes(main) ? ways.filter((way) => way !== main) : [];
+  const alternative = others.length === 0 ? '' : `也可以${others.join('，或者')}。`;
+  if (main.includes(LIST_SEPARATOR)) return `可以尝试以下操作${isPast ? '后重试' : ''}，不一定要全做：${main}。${alternative}`;
+  return `${isPast ? `可以${main}，然后重试` : `请${main}`}。${alternative}`;
+}
+
+const WRITE_LOST = '这次写入已不可能提交。';
+const AFTER_READ = '线性一致读需要 Leader 和多数派参与。如果只想读节点的本地数据，可以用 get --consistency=s。';
 
 /** Further clauses are only counted. */
 const MAX_FAULT_CLAUSES = 3;
@@ -161,17 +194,22 @@ export const diagnoses: typeof english = {
   request: describeRequest,
   wordRequest,
   obstacle: (member, fact, _isPast, request) => {
-    const isStated = request?.type === 'readBlocked' && fact.type === 'fsync' && fact.blocked.join() === request.member;
+    const isWaiting = request?.type === 'readBlocked' || request?.type === 'proposed';
+    const isStated = isWaiting && fact.type === 'fsync' && fact.blocked.join() === request.member;
     return isStated ? '' : `${obstacle(member, fact)}。`;
   },
   electionObstacle,
   noMajority,
   faults,
-  ending: (advice, outcome) => [outcome, advice],
+  // Nothing stands between a cause and its repair, and a loss is not said after a fault that may not have caused it.
+  order: (cause, repairs, outcome) => {
+    const isFirst = outcome === WRITE_LOST || (repairs !== '' && outcome !== AFTER_READ);
+    return isFirst ? [outcome, cause, repairs] : [cause, repairs, outcome];
+  },
   repair,
   starts,
   allSteps,
-  advice: (ways, isPast) => `${isPast ? '可以' : '请'}${[...new Set(ways)].join('，或者')}${isPast ? '，然后重试' : ''}。`,
+  advice,
   rejoined: (member) => `${member} 后来已重新连上集群，请重试。`,
   retry: (member, isAtOnce, isPast) => {
     if (!isPast) return isAtOnce ? '请重新发送请求。' : '请重新发送请求，可能要多试几次。';
@@ -183,9 +221,9 @@ export const diagnoses: typeof english = {
     open: '这次写入最终可能提交，也可能丢失。',
     safe: '无论谁当选，这次写入都不会丢失。',
     safeButBlocked: '无论谁当选，这次写入都不会丢失，但要等故障修复或重新选举后才能提交。',
-    lost: '这次写入已不可能提交。',
+    lost: WRITE_LOST,
     committed: '',
     none: '',
   },
-  afterRead: '线性一致读需要 Leader 和多数派参与，若只想读节点的本地数据，可用 get --consistency=s。',
+  afterRead: AFTER_READ,
 };

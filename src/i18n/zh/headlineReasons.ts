@@ -132,9 +132,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `${tooFewReached(reason.leader, reason)}。${silent}`;
     }
     case 'overwrites': {
-      const starts = reason.conflicts.map(({ members, index }) => `在 ${list(members)} 上从条目 ${index} 开始`);
-      if (reason.claims.length === 0) return `与 ${reason.leader} 的冲突${starts.join('，')}。`;
-      return `冲突${starts.join('，')}，这些未提交的条目会被 ${reason.leader} 覆盖。`;
+      const starts = reason.conflicts.map(({ members, index }) => `${list(members)} 从条目 ${index} 起`);
+      return `${starts.join('、')}与 ${reason.leader} 的日志冲突${reason.claims.length === 0 ? '' : '，这些未提交的条目会被覆盖'}。`;
     }
     case 'lags':
       return `${reason.member} 只确认到条目 ${reason.matchIndex}，${reason.leader} 的日志已到 ${reason.last}，正在补发其余条目。`;
@@ -176,7 +175,7 @@ export function snapshotNeed(need: Omit<Reason<'snapshot'>, 'type' | 'claims'>, 
   const compacted = `${need.leader} 的日志已压缩到条目 ${need.compacted}`;
   return need.index === undefined
     ? `${compacted}，${need.member} 只能靠${snapshot}追上。`
-    : `${compacted}，因此改向 ${need.member} 发送${snapshot}（到条目 ${need.index}）。`;
+    : `${compacted}，只能给 ${need.member} 发送${snapshot}（截至条目 ${need.index}）。`;
 }
 
 function onMajority({ index, endpoint, cannotHearLeader, claims }: Reason<'onMajority'>, term: ChooseWords): string {

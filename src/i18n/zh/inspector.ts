@@ -106,7 +106,7 @@ export const inspector: typeof english = {
     otherName: '节点间调用',
     sent: (clock) => `消息在 ${clock} 发出。`,
     sentAndReceived: (clock, ms) => `消息在 ${clock} 发出，${ms} ms 后送达。`,
-    status: { unsent: '尚未发出', inFlight: '传输中', held: '被扣留', lost: '已丢失', received: '已收到' },
+    status: { unsent: '尚未发出', inFlight: '传输中', held: '被拦截', lost: '已丢失', received: '已收到' },
     held: '消息停在链路上，放行或修复链路后才会继续传输。',
     faults: {
       label: '对这条消息注入故障',
@@ -188,7 +188,7 @@ export const inspector: typeof english = {
       receive: '收到消息',
       peerReceive: '收到节点间调用',
       loss: '消息丢失',
-      messageFault: '消息被扣留或延迟',
+      messageFault: '消息被拦截或延迟',
       notice: '传输层通知',
       role: '角色、任期、投票或 Leader 变化',
       append: '追加条目',

@@ -62,11 +62,11 @@ function byChance(outcome: string): (share: string) => string {
 function describeRelease(subject: ActionSubject): string {
   const { ended, text } = subject;
   const named = (types: readonly string[]) => (types.length === 1 && types[0] !== '' ? ` ${types[0]}` : '消息');
-  if (ended === undefined) return `不再丢弃或扣留${on(subject)}的${named([text])}`;
+  if (ended === undefined) return `不再丢弃或拦截${on(subject)}的${named([text])}`;
   const { dropped, held } = ended;
   if (dropped.length === 0)
-    return held.length === 0 ? '没有相应的丢弃或扣留故障，无需解除' : `不再扣留${on(subject)}的${named(held)}`;
-  return `不再丢弃${on(subject)}的${named(dropped)}${held.length === 0 ? '' : `，也不再扣留${named(held)}`}`;
+    return held.length === 0 ? '没有相应的丢弃或拦截故障，无需解除' : `不再拦截${on(subject)}的${named(held)}`;
+  return `不再丢弃${on(subject)}的${named(dropped)}${held.length === 0 ? '' : `，也不再拦截${named(held)}`}`;
 }
 
 function every(verb: string): ActionTexts {
@@ -85,10 +85,11 @@ export const messageActions: typeof english = {
   dropNext: {
     label: ({ text }) => [`丢弃下一条 ${text}`, '丢弃下一条'],
     done: (subject) => `${on(subject).trimStart()}的下一条 ${subject.text} 将被丢弃`,
+    active: (subject) => `已设定丢弃${on(subject)}的下一条 ${subject.text}`,
     branchWithout: ({ text }) => `未丢弃 ${text}`,
   },
   drop: every('丢弃'),
-  hold: every('扣留'),
+  hold: every('拦截'),
   release: {
     label: ({ text }) => (text === '' ? ['放行'] : [`放行 ${text}`, '放行']),
     done: describeRelease,

@@ -4,6 +4,7 @@ import { describeLinks } from './actions.ts';
 import { list } from './headlineReasons.ts';
 
 function sides(groups: readonly (readonly string[])[]): string {
+  if (groups.length > 2 && groups.every((group) => group.length === 1)) return '每个节点各成一组';
   return groups.map((group, index) => `${index === 1 && groups.length === 2 ? '另' : ''}一组是 ${list(group)}`).join('，');
 }
 
@@ -17,7 +18,8 @@ export const network: typeof english = {
     receive: (member) => `${member} 能收到消息，但发不出消息`,
   },
   cutLinks: (count, links) => (links ? `${links}已切断` : `有 ${count} 条链路被切断`),
-  theCutLinks: (links) => `断开的是 ${links}`,
+  // The statement has given the number of links already.
+  theCutLinks: (links) => (/^\d/.test(links) ? '' : `断开的是 ${links}`),
   groupMembers: sides,
   oneDirection: '该节点的链路都被单向切断了',
   alsoCut: (links) => `另外，${links}也已切断`,

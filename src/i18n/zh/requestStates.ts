@@ -39,7 +39,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       const { member, to, status } = state;
       const ending = {
         inFlight: isPast ? '，但消息当时还没送到' : '，消息还在路上',
-        held: '，但消息被扣留在网络中',
+        held: '，但消息被拦截在网络中',
         lost: `，但请求在途中丢失了，${member} 也不会重发`,
         dropped: `，但请求被 ${to} 丢弃了，${member} 也不会重发`,
         paused: `，但 ${to} 已挂起，${member} 也不会重发`,
@@ -59,7 +59,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'lost':
       return [
         '已丢失，等待超时',
-        isPast ? '请求对应的条目丢失了，而 etcd 不会通知客户端，客户端只能等到超时。' : '这次写入已丢失，客户端只能等到超时。',
+        isPast ? '请求对应的条目已丢失，但客户端收不到通知，只能等到超时。' : '这次写入已丢失，客户端只能等到超时。',
         `对应的条目 ${state.index}（任期 ${state.term}）再也不会提交，而 etcd 不会通知客户端。`,
       ];
     case 'committed':
@@ -70,7 +70,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       const { member, leader } = state;
       const detail = `${leader} 要先向多数派确认自己仍是 Leader，否则可能读到旧值。`;
       return member === leader
-        ? ['等待多数派', `多数派${then}还没确认 ${leader} 仍是 Leader。`, detail]
+        ? ['等待多数派', `多数派${then}还没确认 ${leader} 仍是 Leader。`, '不经确认就读取，可能会读到旧值。']
         : [
             `等待 Leader ${leader}`,
             `${member} ${then}还没收到 ${leader} ${term('的 ReadIndex 响应', '对这次读取的确认')}。`,
@@ -80,7 +80,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'readApply':
       return [
         `等待 ${state.member} 追上`,
-        `${term('ReadIndex 已完成，', '')}读请求要等到条目 ${state.index}，而 ${state.member} 只应用到条目 ${state.applied}。`,
+        `${term('ReadIndex 已完成，但 ', '')}${state.member} 只应用到条目 ${state.applied}，要应用到条目 ${state.index} 才能读取。`,
       ];
   }
 }

@@ -110,9 +110,9 @@ function describeOutcome(result: CommandResult, names: Names, who = ''): ResultW
         ? ['已压缩过', spaced`${who}请求压缩，但历史已经压缩到 revision ${result.compactedTo ?? `${revision} 或之后`}。`]
         : ['已被压缩', spaced`${who}要读的 revision ${revision} 已被压缩，无法再读取。`];
     case 'futureRevision': {
-      const absence = result.isBehind ? `已经存在，但 ${member} 还没追上` : '还不存在';
-      const verb = result.request === 'compaction' ? '压缩到' : '读';
-      return [`还没有 rev ${revision}`, spaced`${who}要${verb}的 revision ${revision} ${absence}。`];
+      const absence = result.isBehind ? `但 ${member} 还没追上该 revision` : '但该 revision 还不存在';
+      const asked = result.request === 'compaction' ? '压缩到' : '读取';
+      return [`还没有 rev ${revision}`, spaced`${who}请求${asked} revision ${revision}，${absence}。`];
     }
     case 'failed':
       return describeFailure(result, member, who);
@@ -142,11 +142,16 @@ function describeGet(result: ResultOfType<'get'>, member: string, who: string): 
   if (count === 0)
     return ['没有查到 key', spaced`${who}在 ${member} 上没有查到${range?.rangeEnd ? '匹配的' : '指定的'} key。`, `${at}。`];
   if (returned === undefined) return [keys, spaced`${who}在 ${member} 上查到 ${count} 个匹配的 key。`, `${at}。`];
-  if (returned < count) return [`${count} 个中的 ${returned} 个`, `${read} ${keys} 中的 ${returned} 个。`, `${at}。`];
+  if (returned < count)
+    return [
+      `${count} 个中的 ${returned} 个`,
+      spaced`${who}在 ${member} 上查到 ${count} 个匹配的 key，只返回了 ${returned} 个。`,
+      `${at}。`,
+    ];
   if (pair === undefined) return [keys, `${read} ${keys}。`, `${at}。`];
   const { key, value, version } = pair;
   const short = range?.rangeEnd === '' ? value : `${key}=${value}`;
-  if (isPast) return [short, `${read} ${key} 在 revision ${revision} 的值是 ${value}。`, `这个值的 version 是 ${version}。`];
+  if (isPast) return [short, `${read}历史值 ${key} = ${value}（revision ${revision}）。`, `这个值的 version 是 ${version}。`];
   return [short, `${read} ${key} = ${value}。`, `${at}，key 的 version 是 ${version}。`];
 }
 

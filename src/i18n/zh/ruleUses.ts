@@ -11,6 +11,7 @@ import {
   type UseSentences,
 } from '../en/ruleUseParts.ts';
 import { duration } from '../en/whyWording.ts';
+import { spaced } from './clientName.ts';
 import { entryAt, position, ROLE_NAMES, voteNoun } from './whyWording.ts';
 
 type VoteCount = Pick<RuleUseOf<'winElection'>, 'tally' | 'config'>;
@@ -24,17 +25,19 @@ export const rejected = (candidate: number, { self, name }: UseNames) => `${self
 const older = ({ from, term, currentTerm }: TermCheck, { self, name }: UseNames) =>
   `${name(from)} 的任期 ${term} 低于 ${self} 的 currentTerm ${currentTerm}`;
 
-function quorum({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
-  if (votersOutgoing.length === 0) return `多数派需要 ${voters.length} 个节点中的 ${needed} 个`;
-  return `多数派需要新配置 ${voters.length} 个节点中的 ${needed} 个和旧配置 ${votersOutgoing.length} 个节点中的 ${quorumOutgoing} 个`;
+function quorumSize({ voters, votersOutgoing, quorum: needed, quorumOutgoing }: VoteCount['config']): string {
+  if (votersOutgoing.length === 0) return `${voters.length} 个节点中的 ${needed} 个`;
+  return `新配置 ${voters.length} 个节点中的 ${needed} 个和旧配置 ${votersOutgoing.length} 个节点中的 ${quorumOutgoing} 个`;
 }
+
+const quorum = (config: VoteCount['config']) => spaced`多数派需要${quorumSize(config)}`;
 
 /** Continues a sentence whose subject is the candidate. */
 export function count({ tally, config }: VoteCount, isPreVote: boolean, name: NameOf): string {
   const counted = (all: readonly number[], noun: string) =>
     `${all.length} ${noun}${all.length > 0 ? `（${members(all, name)}）` : ''}`;
   const rejections = tally.rejected.length === 0 ? '' : `和 ${counted(tally.rejected, '张反对票')}`;
-  return `共得到 ${counted(tally.granted, `张${voteNoun(isPreVote)}`)}${rejections}，而${quorum(config)}`;
+  return `共得到 ${counted(tally.granted, `张${voteNoun(isPreVote)}`)}${rejections}，${config.votersOutgoing.length === 0 ? `所需票数为 ${config.quorum}` : quorum(config)}`;
 }
 
 /** @param refusal what the member did if the term is older */
@@ -289,7 +292,7 @@ export const ruleUses: RuleUseTexts = {
     if (use.step === 'checked')
       return [
         use.hasQuorum ? '仍有多数派' : '退位：失去多数派',
-        `CheckQuorum 发现最近一个选举超时内${use.hasQuorum ? '' : '只'}有 ${members(use.active, name)} 活跃，而${quorum(use.config)}，所以 ${self} ${use.hasQuorum ? '继续担任 Leader' : '主动退位'}。`,
+        `CheckQuorum 发现最近一个选举超时内${use.hasQuorum ? '' : '只'}有 ${members(use.active, name)} 活跃，${use.hasQuorum ? '达到了' : '不够'}多数派（${quorumSize(use.config)}），所以 ${self} ${use.hasQuorum ? '继续担任 Leader' : '主动退位'}。`,
       ];
     const { leader, heardAgo, minTimeout } = use;
     const limit =

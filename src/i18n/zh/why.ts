@@ -97,7 +97,7 @@ function question(asked: WhyQuestion, { name }: Wording): string {
     case 'faults':
       return '哪些故障正在生效？';
     case 'entry':
-      return `${asked.write ?? `条目 ${asked.index}`} ${ENTRY_QUESTIONS[asked.state]}`;
+      return `${asked.write ?? `条目 ${asked.index}`}${asked.write?.endsWith('”') ? '' : ' '}${ENTRY_QUESTIONS[asked.state]}`;
     case 'call':
       return (asked.command ? `“${asked.command}”` : '这个请求') + CALL_QUESTIONS[asked.state];
     case 'vote':

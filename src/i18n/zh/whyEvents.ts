@@ -52,7 +52,7 @@ export const whyEvents: SentenceTable<EventReason> = {
       : [`${name(member)} 启动。`],
   stop({ member, how }, { name }) {
     const who = name(member);
-    const failed = (cause: string) => `${who} 的数据目录为空，${cause}，因此以状态码 1 退出。`;
+    const failed = (cause: string) => `${who} 的数据目录为空，${cause}，因此 ${who} 以状态码 1 退出。`;
     const sentences = {
       crash: [`${who} 宕机。`, '只有已落盘的数据会保留。'],
       removed: [`${who} 被移出集群，进程退出。`],
@@ -62,7 +62,7 @@ export const whyEvents: SentenceTable<EventReason> = {
         `${who} 发生 panic。`,
         '该节点的日志不再满足 Raft 的假设。删除数据目录、强制建立新集群或打开不安全开关都可能导致这种情况。',
       ],
-      alreadyBootstrapped: [failed('其他节点却报告该节点已经运行过')],
+      alreadyBootstrapped: [failed(`其他节点却记得 ${who} 运行过`)],
       noPeers: [failed('又没能从其他节点取得节点列表')],
       notListed: [failed('节点列表里也没有该节点')],
     } as const;
@@ -97,15 +97,15 @@ export const whyEvents: SentenceTable<EventReason> = {
       absent: '该节点没有在这个地址上运行。',
       dropped: `${clock(since)} 注入的故障丢弃了这条消息，发送方并不知情。`,
       lostAtRandom: `这条链路从 ${clock(since)} 起随机丢包。`,
-      overflowed: `这条链路从 ${clock(since)} 起一直在扣留消息，缓冲区已满。`,
+      overflowed: `这条链路从 ${clock(since)} 起一直在拦截消息，缓冲区已满。`,
     };
     return [`${name(from)} 发给 ${name(to)} 的${messageName(message)}丢失了。`, why[how]];
   },
   messageFault({ from, to, message, effect, since }, { name, clock }) {
     const what = `${name(from)} 发给 ${name(to)} 的${messageName(message)}`;
     const sentences = {
-      held: `${clock(since)} 注入的故障扣留了 ${what}。`,
-      released: `${what}之前被扣留，现在已放行。`,
+      held: `${clock(since)} 注入的故障拦截了 ${what}。`,
+      released: `${what}之前被拦截，现在已放行。`,
       delayed: `${clock(since)} 注入的故障延迟了 ${what}，后发的消息可能先到。`,
       reordered: `这条链路从 ${clock(since)} 起会打乱消息顺序，${what}被随机延迟。`,
       duplicated: `${clock(since)} 注入的故障把 ${what}多投递了一次，这就是多出来的那条。`,

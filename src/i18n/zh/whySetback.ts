@@ -11,7 +11,7 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
   const messages = message?.isFromLeader ? `${lead} 发给 ${who} 的${noun}` : `${who} 发给 ${lead} 的${noun}`;
   const faults = {
     lost: `${messages}丢失了`,
-    held: `${messages}被扣留`,
+    held: `${messages}被拦截`,
     delayed: `${messages}被延迟`,
     slowLink: `${messages}因链路慢而迟到`,
     duplicated: `${messages}被网络重复投递`,

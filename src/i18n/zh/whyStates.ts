@@ -7,7 +7,7 @@ import { foundByCompare } from './compareResults.ts';
 import { electionObstacle } from './diagnoses.ts';
 import { snapshotNeed } from './headlineReasons.ts';
 import { wordRequest } from './requestStates.ts';
-import { counted, entryAt, names, quorum, voteNoun } from './whyWording.ts';
+import { againstQuorum, counted, entryAt, names, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
   termFromDisk: ({ member, term }, { name }) => [
@@ -30,7 +30,7 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   notVoter: ({ member }, { name }) => [`${name(member)} 在自己的配置里不是投票节点，所以不参选。`],
   campaigning: ({ member, isPreVote, granted, cast }, w) => [
-    `${w.name(member)} 已收到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${quorum(granted)}。`,
+    `${w.name(member)} 已收到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${againstQuorum(granted, '票')}。`,
     cast.members.length > granted.members.length
       ? `实际已有 ${counted(cast, '票', w)}投给 ${w.name(member)}，但选票要落盘并送达后才算数。`
       : '',
@@ -41,18 +41,18 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   laterTerm: ({ member, term, ahead, accepting, isUnanswered }, w) => [
     `${w.name(member)} 是任期 ${term} 的 Leader，但 ${names(ahead, w)} 已进入更高的任期，不再接受 ${w.name(member)} 的日志。`,
-    `还认可这个 Leader 的只剩 ${counted(accepting, '个投票节点', w)}，而${quorum(accepting)}。` +
+    `还认可这个 Leader 的只剩 ${counted(accepting, '个投票节点', w)}，${againstQuorum(accepting)}。` +
       (isUnanswered ? `未启用 PreVote 和 CheckQuorum 时，etcd 不作响应；按图 2 应当响应，${w.name(member)} 就会退位。` : ''),
   ],
   noQuorum({ member, reached, isOneWay }, w) {
     const isAlone = reached.members.every((voter) => voter === member);
     const [none, some] = isOneWay ? ['收不到', '只能收到'] : ['连不上', '只能连上'];
     const reach = isAlone ? `${none}其他任何投票节点` : `${some} ${counted(reached, '个投票节点', w)}`;
-    return [`${w.name(member)} ${reach}${isOneWay ? '的响应' : ''}，而${quorum(reached)}。`];
+    return [`${w.name(member)} ${reach}${isOneWay ? '的响应' : ''}，${againstQuorum(reached)}。`];
   },
   noElection: ({ obstacle, remedies }, { advice }) => [electionObstacle(obstacle, false), advice(remedies)],
   reaches: ({ member, reached }, w) => [
-    `${w.name(member)} 能连上 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，其中包括自己' : ''}，${quorum(reached)}。`,
+    `${w.name(member)} 能连上 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，其中包括自己' : ''}，${againstQuorum(reached)}。`,
     '每次选举和每次提交都需要多数派。',
   ],
   faultInEffect: ({ action, since }, w) => [`${w.action(action)}（${w.clock(since)}），这项故障一直没有解除。`],
@@ -87,17 +87,19 @@ export const whyStates: SentenceTable<StateReason> = {
       lag === 0 ? `与 ${w.name(winner)} 同时` : `比 ${w.name(winner)} ${lag > 0 ? '晚' : '早'} ${duration(Math.abs(lag))} `;
     return [
       `${w.name(other)} ${when}超时，也参加了竞选。`,
-      `但 ${w.name(other)} 只得到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，而${quorum(granted)}。`,
+      `但 ${w.name(other)} 只得到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${againstQuorum(granted, '票')}。`,
     ];
   },
   logBehind: ({ other, last, voter, voterLast, supporters }, w) => [
     `${w.name(other)} 的日志比 ${w.name(voter)} 旧，前者止于${entryAt(last)}，后者止于${entryAt(voterLast)}。`,
-    `节点不会投给日志比自己旧的 Candidate，所以 ${w.name(other)} 最多得到 ${counted(supporters, '票', w)}，而${quorum(supporters)}。`,
+    `节点不会投给日志比自己旧的 Candidate，所以 ${w.name(other)} 最多得到 ${counted(supporters, '票', w)}，${againstQuorum(supporters, '票')}。`,
   ],
   stillLeader: ({ member, term }, { name }) => [`${name(member)} 仍以任期 ${term} 的 Leader 身份运行，而 Leader 不会发起选举。`],
 
   awaitsAcks: ({ leader, index, stored }, w) => [
-    `条目 ${index} 还没提交，因为 Leader ${w.name(leader)} 只得到 ${counted(stored, '个节点', w)}的确认，还不够多数派。`,
+    stored.members.length === 0
+      ? `条目 ${index} 还没提交，因为 Leader ${w.name(leader)} 还没得到任何确认。`
+      : `条目 ${index} 还没提交，因为 Leader ${w.name(leader)} 只得到 ${counted(stored, '个节点', w)}的确认，还不够多数派。`,
   ],
   olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
     `条目 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,

@@ -69,13 +69,14 @@ export const whySummaries: SentenceTable<SummaryReason> = {
       return ['这个条目虽然复制到了多数派，但 Leader 只能凭副本数提交本任期的条目。', '因此，缺少这个条目的节点仍然可以当选。'];
     return [
       '这个条目从未复制到多数派，所以缺少该条目的节点也能当选。',
-      isOverwritten ? 'Follower 会删除与 Leader 冲突的条目。' : '新 Leader 已提交了与之冲突的日志，而提交不可撤销。',
+      isOverwritten ? 'Follower 会删除与 Leader 冲突的条目。' : '新 Leader 已提交了与之冲突的条目，而提交不可撤销。',
     ];
   },
   leaderAppended({ leader, index, holders }, w) {
-    const appended = `${w.name(leader)} 把这个条目追加到索引 ${index}`;
+    const appended = `${w.name(leader)} 已把这个条目追加到日志（索引 ${index}）`;
     if (holders === undefined) return [`${appended}。`];
-    return [`${appended}，但${holders.length === 0 ? '没有任何节点完成' : `只在 ${names(holders, w)} 上`}落盘。`];
+    if (holders.length === 1 && holders[0] === leader) return [`${appended}，但其他节点都没有落盘。`];
+    return [`${appended}，但${holders.length === 0 ? '没有任何节点' : `只有 ${names(holders, w)} `}完成落盘。`];
   },
   onDisks: ({ stored }, w) => [
     `条目已在 ${names(stored.members, w)} 上落盘，${stored.limiting.side ? '新旧配置都达到了多数派' : `达到了多数派所需的 ${stored.limiting.needed} 个节点`}。`,
@@ -99,24 +100,25 @@ export const whySummaries: SentenceTable<SummaryReason> = {
   wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);
-    const votes = `多数派的节点都认为 ${who} 的日志不比自己的旧。`;
+    const votes = `${who} 的日志足够新，得到了多数票。`;
     if (start === 'alone') return [`${who} 是唯一的投票节点，自己的一票就是多数。`];
     if (typeof start === 'object')
       return [
         `${name(start.rival)} ${start.isTie ? '同时' : '更早'}超时，但${FAILURES[start.cause](names(start.voters, w))}。`,
-        votes,
+        `而 ${votes}`,
       ];
     const leader = shuttingDown === undefined ? '原 Leader ' : `正在关闭的原 Leader ${name(shuttingDown)} `;
-    if (start === 'transfer') return [`${leader}确认 ${who} 的日志已追平后，通知 ${who} 立即发起选举。`, votes];
+    if (start === 'transfer')
+      return [`${leader}确认 ${who} 的日志已追平后，通知 ${who} 立即发起选举。`, `${who} 随后得到了多数票。`];
     const starts = {
       first: `${who} 最先超时`,
       retry: `上一任期无人当选，之后 ${who} 最先超时`,
       forced: `${who} 的选举超时被手动触发`,
     };
-    return [`${starts[start]}，而且${votes}`];
+    return [`${starts[start]}，而且日志足够新，因此得到了多数票。`];
   },
   alsoRefused: ({ voters, isIgnored }, w) => [`${names(voters, w)} 也${isIgnored ? '忽略' : '拒绝'}了这个请求。`],
-  ttlRanOut: () => ['租约的 TTL 到期。'],
+  ttlRanOut: () => ['租约的 TTL 已到期。'],
   revokeProposed: ({ leader }, { name }) => [`${name(leader)} 发起撤销该租约的提案。`],
   votesSplit: ({ candidates }, w) => [
     `${names(candidates, w)} 都在得知对手的新任期之前发起了选举。`,

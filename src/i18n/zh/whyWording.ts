@@ -11,6 +11,13 @@ export function quorum({ counts }: QuorumTally): string {
   return second === undefined ? `多数派需要 ${first}` : `联合共识同时需要旧配置 ${first}和新配置 ${second}`;
 }
 
+/** Follows a count, and says whether it makes a quorum. @param unit the measure word of what was counted */
+export function againstQuorum(tally: QuorumTally, unit = '个'): string {
+  if (tally.counts.length > 1) return `而${quorum(tally)}`;
+  const shortfall = unit === '票' ? '不够' : '凑不够';
+  return `${tally.isMet ? '达到了' : shortfall}多数派所需的 ${tally.limiting.needed} ${unit}`;
+}
+
 /** @param noun includes its measure word */
 export function counted({ members }: QuorumTally, noun: string, wording: Wording): string {
   return `${members.length} ${noun}${members.length === 0 ? '' : `（${names(members, wording)}）`}`;

@@ -49,7 +49,7 @@ describe('advice', () => {
     scene.fault('stop 3', 'stop 4', 'stop 5');
     expect(scene.failedPut(1)).toContain('To fix this, start any one of n3, n4 and n5.');
     expect(scene.page()).toContain('Start any one of n3, n4 and n5.');
-    expect(scene.page(chinese)).toContain('请启动 n3、n4、n5 中的任意一个。');
+    expect(scene.page(chinese)).toContain('请启动 n3、n4、n5 中的任意 1 个。');
     expectTrueClaim(scene, 'succeeds');
   });
 
@@ -57,7 +57,7 @@ describe('advice', () => {
     const scene = cluster(5, PAPER);
     scene.fault('stop 1', 'stop 3', 'stop 4', 'stop 5');
     expect(scene.failedPut(2)).toContain('start any two of n1, n3, n4 and n5.');
-    expect(scene.hintOf(scene.deadline(2), chinese)).toContain('启动 n1、n3、n4、n5 中的任意两个');
+    expect(scene.hintOf(scene.deadline(2), chinese)).toContain('启动 n1、n3、n4、n5 中的任意 2 个');
     const tooFew = claimsOf(scene.frame()).filter((claim) => claim.type === 'fails' && claim.repairs.length === 1);
     expect(tooFew.slice(0, 2).map((claim) => verdictOf(scene, claim))).toEqual(['true', 'true']);
     const repairs = [1, 3].map((member) => ({ type: 'restart', member }) as const);

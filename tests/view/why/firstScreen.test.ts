@@ -95,8 +95,8 @@ it('follows two writes in a minority until they are discarded', () => {
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
     "x = 2 为什么被丢弃？
     这个条目从未复制到多数派，所以缺少该条目的节点也能当选。Follower 会删除与 Leader 冲突的条目。
-    网络分区把 n1、n2 与其他节点隔开
-    n1 把这个条目追加到索引 2，但只在 n1、n2 上落盘。
+    n1、n2 与其他节点之间出现网络分区
+    n1 已把这个条目追加到日志（索引 2），但只有 n1、n2 完成落盘。
     n3 没有这个条目，却在任期 2 当选，并提交了自己的条目 2。
     已修复 n1、n2 与 n3、n4、n5 之间的链路
     为了与 n3 的日志保持一致，n1、n2 删除了条目 2。"

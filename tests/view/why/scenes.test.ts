@@ -97,7 +97,7 @@ it('a put in the minority waits, times out and is overwritten', () => {
       [
         "“put color blue”在等什么？",
         "条目 2 还没提交，因为 Leader n1 只得到 2 个节点（n1、n2）的确认，还不够多数派。 [Raft 论文 §5.3, §5.4.2]",
-        "n1 只能连上 2 个投票节点（n1、n2），而多数派需要 5 个节点中的 3 个。 [Raft 论文 §2]",
+        "n1 只能连上 2 个投票节点（n1、n2），凑不够多数派所需的 3 个。 [Raft 论文 §2]",
         "← 用户操作：已切断链路。",
       ],
       [

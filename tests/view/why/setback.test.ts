@@ -97,9 +97,9 @@ it('names what a write got past, and nothing that did not touch it', () => {
     duplicate ack: The acknowledgements from n2 and n3 were duplicated, but a repetition changes nothing.
       n2、n3 发给 n1 的确认被网络重复投递，但重复的消息不影响结果。
     held: n1’s AppendEntries to n2 and n3 were held back, so the write took longer.
-      n1 发给 n2、n3 的 AppendEntries 请求被扣留，这次写入只好多等了一会儿。
+      n1 发给 n2、n3 的 AppendEntries 请求被拦截，这次写入只好多等了一会儿。
     held proposal: The forwarded proposal from n2 was held back, so the write took longer.
-      n2 发给 n1 的提案被扣留，这次写入只好多等了一会儿。
+      n2 发给 n1 的提案被拦截，这次写入只好多等了一会儿。
     reordered: n1’s AppendEntries to n2 and n3 were delayed, so the write took longer.
       n1 发给 n2、n3 的 AppendEntries 请求被延迟，这次写入只好多等了一会儿。
     one slow link: n1’s AppendEntries to n2 took a slow link, but the others were enough to commit the entry.

@@ -104,7 +104,7 @@ export const MESSAGE_FAULTS: FaultDefinitions<MessageFault['type']> = {
   },
   hold: typeRow('hold', 'Links that hold back all messages of a type', 'hold MsgVote 2>1', {
     en: 'hold back all messages of a type on links, until released or healed',
-    zh: '扣留链路上某一类型的所有消息，直到 release 或 heal',
+    zh: '拦截链路上某一类型的所有消息，直到 release 或 heal',
   }),
   release: {
     key: 'release',
@@ -119,7 +119,7 @@ export const MESSAGE_FAULTS: FaultDefinitions<MessageFault['type']> = {
         example: 'release',
         help: {
           en: 'deliver held messages, and end drop and hold; release 2>1: on these links',
-          zh: '放行被扣留的消息，并结束 drop 和 hold；release 2>1 只作用于这些链路',
+          zh: '放行被拦截的消息，并结束 drop 和 hold；release 2>1 只作用于这些链路',
         },
         operands: [LINKS_OR_ALL],
         faults: ([links]) => [{ type: 'release', links }],

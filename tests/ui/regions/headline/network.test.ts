@@ -62,13 +62,13 @@ test.each([
 test.each([
   ['drop MsgAppResp 1,2>3; release', 'Stopped dropping MsgAppResp on all links', '不再丢弃所有链路上的 MsgAppResp'],
   ['drop next MsgVote 1>2; release 1>2', 'Stopped dropping MsgVote on n1 → n2', '不再丢弃 n1 发往 n2 的 MsgVote'],
-  ['drop MsgVote 1>2; hold MsgApp 3>1; release MsgApp', 'Stopped holding MsgApp on all links', '不再扣留所有链路上的 MsgApp'],
+  ['drop MsgVote 1>2; hold MsgApp 3>1; release MsgApp', 'Stopped holding MsgApp on all links', '不再拦截所有链路上的 MsgApp'],
   [
     'drop MsgVote 1>2; drop MsgProp 1>3; hold MsgApp 3>1; release',
     'Stopped dropping messages and holding MsgApp on all links',
-    '不再丢弃所有链路上的消息，也不再扣留 MsgApp',
+    '不再丢弃所有链路上的消息，也不再拦截 MsgApp',
   ],
-  ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有相应的丢弃或扣留故障，无需解除'],
+  ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有相应的丢弃或拦截故障，无需解除'],
 ])('a release says which faults it ends: %s', async (script, english, chinese) => {
   const page = await pageAfter(script);
   for (const place of ['echo', 'headline', 'row']) expect(page).toContain(`${place}: ${english}`);

@@ -156,7 +156,7 @@ describe('the steps of', () => {
         "n4 完成 fsync，保存了 currentTerm 2、votedFor（n4）。",
         "n2、n3、n5 把选票投给了 n4，因为各方的日志都止于条目 1（任期 1）。",
         "n2、n3、n5 完成 fsync，保存了 currentTerm 2、votedFor（n4）。",
-        "n4 赢得了任期 2 的选举，共得到 3 张选票（n2、n4、n5），而多数派需要 5 个节点中的 3 个。",
+        "n4 赢得了任期 2 的选举，共得到 3 张选票（n2、n4、n5），所需票数为 3。",
       ]
     `);
     await expectSameStepsInThePast(run, steps);
