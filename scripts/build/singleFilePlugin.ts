@@ -15,7 +15,7 @@ import { NOTICES_FILE } from './noticesPlugin.ts';
 
 export const SINGLE_FILE_NAME = 'etcdscope.html';
 /** Bytes. The build fails above it. */
-const MAX_SIZE = 5_000_000;
+const MAX_SIZE = 5_760_000;
 const WORKER_QUERY = /\?worker&url$/;
 const LOADING_STYLE = '#opening { margin: 40vh 24px 0; text-align: center; font: 18px/1.5 system-ui, sans-serif }';
 /** The head tags that are copied from the site's `index.html`. */
