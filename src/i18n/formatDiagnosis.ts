@@ -30,16 +30,19 @@ function formatAdvice(messages: Messages, { member, advice, hasRejoined }: Diagn
   const needsOnlyRetry = first.remedy === undefined && first.retryAt === undefined;
   if (needsOnlyRetry && isPast && hasRejoined && first.isAtOnce) return diagnoses.rejoined(member);
   if (needsOnlyRetry) return diagnoses.retry(member, first.isAtOnce, isPast);
-  return diagnoses.advice(
-    advice.map(({ remedy, retryAt }) => describeSteps(messages, remedy, retryAt)),
-    isPast,
-  );
+  const options = advice.map(({ remedy, retryAt }) => describeSteps(messages, remedy, retryAt));
+  return describeOptions(messages, options, isPast);
 }
 
 /** The sentence that advises any one of these remedies; '' if there is none. */
 export function formatRemedies(messages: Messages, remedies: readonly Remedy[]): string {
   const options = remedies.map((remedy) => describeSteps(messages, remedy, undefined));
-  return options.length === 0 ? '' : messages.diagnoses.advice(options, false);
+  return options.length === 0 ? '' : describeOptions(messages, options, false);
+}
+
+/** Different remedies can have the same words, as the healing of two partitions has. */
+function describeOptions({ diagnoses }: Messages, options: readonly string[], isPast: boolean): string {
+  return diagnoses.advice([...new Set(options)], isPast);
 }
 
 function describeSteps(messages: Messages, remedy: Remedy | undefined, retryAt: string | undefined): string {

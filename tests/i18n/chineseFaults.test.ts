@@ -23,7 +23,7 @@ function diagnosis(parts: Partial<Diagnosis>): Diagnosis {
 test.each([
   ['n1 的数据目录已被删除', [fault('wipe', [1])]],
   ['n1 与 n2 之间的 MsgApp 全被拦截', [fault('hold', [1, 2], 'MsgApp')]],
-  ['已设定丢弃 n3 发往 n2 的下一条 MsgApp', [fault('dropNext', [3, 2], 'MsgApp', { variant: 'oneWay' })]],
+  ['n3 发往 n2 的下一条 MsgApp 将被丢弃', [fault('dropNext', [3, 2], 'MsgApp', { variant: 'oneWay' })]],
   ['n1 的时钟以 1.5 倍速运行', [fault('clockRate', [1], '×1.5')]],
   ['n1 与 n2 之间的消息全部丢失', [fault('loss', [1, 2], '100%')]],
   ['n2、n3 宕机；n4 已挂起', [fault('stop', [3]), fault('pause', [4]), fault('stop', [2])]],
@@ -80,6 +80,12 @@ test('steps that may be unnecessary are a list, and another way has its own sent
   const starts = [{ verb: 'start', members: ['n2', 'n3', 'n4', 'n5'], count: 2 }] as const;
   const steps = advising({ starts, faults: [fault('dropNext', [1, 2], 'MsgApp')], isMinimal: false });
   expect(formatDiagnosis(zh, diagnosis({ advice: [steps, { retryAt: 'n6', isAtOnce: true, claims: [] }] }), true)).toBe(
-    '可以尝试以下操作后重试，不一定要全做：启动 n2 至 n5 中的任意 2 个；撤销丢弃 MsgApp 的设定。也可以改连 n6。',
+    '重试之前，可以试试这些办法（不一定都需要）：启动 n2 至 n5 中的任意 2 个；取消丢弃 MsgApp。也可以改连 n6。',
   );
+});
+
+test('two remedies with the same words are advised once, in both languages', () => {
+  const advice = [1, 2].map((member) => advising({ faults: [fault('split', [member])] }));
+  expect(formatDiagnosis(en, diagnosis({ advice }), false)).toBe('Heal the partition.');
+  expect(formatDiagnosis(zh, diagnosis({ advice }), false)).toBe('请修复分区。');
 });

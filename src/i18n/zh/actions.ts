@@ -15,7 +15,7 @@ export function describeLinks(groups: readonly LinkGroup[]): string {
   const parts = groups.map(({ from, to, isOneWay }) =>
     isOneWay ? `${from.join('、')} 到 ${to.join('、')} 方向` : `${from.join('、')} 与 ${to.join('、')} 之间`,
   );
-  return `${parts.join('以及 ')}的链路`;
+  return parts.map((part) => `${part}的链路`).join('以及 ');
 }
 
 function linksOf({ linkGroups, links, name }: ActionSubject, unnamed = '链路'): string {

@@ -88,6 +88,8 @@ function electionFact(fact: ElectionObstacle): string {
   switch (fact.type) {
     case 'tooFew': {
       const { needed, voters, side, hasLearner } = fact;
+      if (voters === 1 && side === undefined && fact.cause === 'processes')
+        return `唯一${hasLearner ? '有投票权' : ''}的节点${fact.names.length === 0 ? '没有在运行' : '已挂起'}`;
       const among = `${side === undefined ? '' : `${SIDES[side]}也要凑齐多数派。`}${voters} 个${hasLearner ? '有投票权的' : ''}节点`;
       // An unsafe switch makes half of the voters a quorum.
       const goal = 2 * needed > voters ? '凑齐多数派' : '做出决定';
@@ -144,7 +146,7 @@ function repair(
   const types = [...new Set(all.filter(({ is }) => is === fault).map(({ text }) => text))].join('、');
   if (fault === 'hold') return `放行被拦截的 ${types}`;
   if (fault === 'drop') return `停止丢弃 ${types}`;
-  if (fault === 'dropNext') return `撤销丢弃 ${types} 的设定`;
+  if (fault === 'dropNext') return `取消丢弃 ${types}`;
   if (fault === 'cut' && names.length > 0) return `修复 ${names.join(' 与 ')} 之间的链路`;
   return REPAIRS[fault] ?? `撤销“${active}”`;
 }
@@ -164,12 +166,12 @@ function allSteps(repairs: readonly string[], isMinimal: boolean, ask: string | 
 }
 
 /** A way of several steps has a sentence to itself, so that its steps are not taken for alternatives. */
-function advice(allWays: readonly string[], isPast: boolean): string {
-  const ways = [...new Set(allWays)];
+function advice(ways: readonly string[], isPast: boolean): string {
   const main = ways.find((way) => way.includes('，') || way.includes(LIST_SEPARATOR)) ?? ways.join('，或者');
   const others = ways.includes(main) ? ways.filter((way) => way !== main) : [];
   const alternative = others.length === 0 ? '' : `也可以${others.join('，或者')}。`;
-  if (main.includes(LIST_SEPARATOR)) return `可以尝试以下操作${isPast ? '后重试' : ''}，不一定要全做：${main}。${alternative}`;
+  if (main.includes(LIST_SEPARATOR))
+    return `${isPast ? '重试之前，' : ''}可以试试这些办法（不一定都需要）：${main}。${alternative}`;
   return `${isPast ? `可以${main}，然后重试` : `请${main}`}。${alternative}`;
 }
 

@@ -61,12 +61,16 @@ function byChance(outcome: string): (share: string) => string {
 
 function describeRelease(subject: ActionSubject): string {
   const { ended, text } = subject;
-  const named = (types: readonly string[]) => (types.length === 1 && types[0] !== '' ? ` ${types[0]}` : '消息');
-  if (ended === undefined) return `不再丢弃或拦截${on(subject)}的${named([text])}`;
+  const named = (types: readonly string[]) => (types.length === 1 && types[0] !== '' ? ` ${types[0]} ` : '消息');
+  const where = on(subject).trimStart();
+  if (ended === undefined) return `${where}的${named([text])}不再被丢弃或拦截`;
   const { dropped, held } = ended;
-  if (dropped.length === 0)
-    return held.length === 0 ? '没有相应的丢弃或拦截故障，无需解除' : `不再拦截${on(subject)}的${named(held)}`;
-  return `不再丢弃${on(subject)}的${named(dropped)}${held.length === 0 ? '' : `，也不再拦截${named(held)}`}`;
+  if (dropped.length === 0) return held.length === 0 ? '没有相应的丢弃或拦截故障，无需解除' : `${where}的${named(held)}不再被拦截`;
+  return `${where}的${named(dropped)}不再被丢弃${held.length === 0 ? '' : `，${named(held).trimStart()}也不再被拦截`}`;
+}
+
+function describeNextDrop(subject: ActionSubject): string {
+  return `${on(subject).trimStart()}的下一条 ${subject.text} 将被丢弃`;
 }
 
 function every(verb: string): ActionTexts {
@@ -84,8 +88,8 @@ export const messageActions: typeof english = {
   duplicateMessage: single('重复', '重复投递'),
   dropNext: {
     label: ({ text }) => [`丢弃下一条 ${text}`, '丢弃下一条'],
-    done: (subject) => `${on(subject).trimStart()}的下一条 ${subject.text} 将被丢弃`,
-    active: (subject) => `已设定丢弃${on(subject)}的下一条 ${subject.text}`,
+    done: describeNextDrop,
+    active: describeNextDrop,
     branchWithout: ({ text }) => `未丢弃 ${text}`,
   },
   drop: every('丢弃'),

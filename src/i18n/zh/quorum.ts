@@ -106,7 +106,7 @@ export const quorum: typeof english = {
     if (disks === undefined) return spaced`任期 ${term} 的${what}已提交。`;
     return disks === 0 ? spaced`任期 ${term} 的${what}还没有落盘。` : spaced`任期 ${term} 的${what}已在 ${disks} 个节点落盘。`;
   },
-  fateIsland: (island) => `但分区 ${island} 凑不齐多数派，而集群已在该索引提交了另一个条目。`,
+  fateIsland: (island) => `但分区 ${island} 凑不齐多数派。集群已在该索引提交了另一个条目。`,
   fateNext: '这个条目会被已提交的条目覆盖。',
   fateWiped: '这个条目本已提交，但有节点的数据被清空，新 Leader 的日志里没有这一条。',
   fateReplaced: '但集群已在该索引提交了另一个条目。',

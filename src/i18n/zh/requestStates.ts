@@ -52,7 +52,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     case 'appended': {
       const { member, leader } = state;
       const appended = member === leader ? `${leader} 已把写入追加到日志` : `${leader} 已把 ${member} 转发的写入追加到日志`;
-      return ['等待多数派', `${appended}，但${isPast ? '' : '还'}没有得到多数派的确认。`];
+      return ['等待多数派', `${appended}，但${isPast ? '当时' : '还'}没有得到多数派的确认。`];
     }
     case 'uncommitted':
       return ['等待中', `${state.leader} 已把写入追加到日志，但${isPast ? '' : '还'}没有提交。`];

@@ -147,6 +147,6 @@ export const evidenceTexts: typeof english = {
   forItself: '投给自己',
   forMember: (name) => `投给 ${name}`,
   weights: { decisive: '，凑成多数', late: '，当选时未计入' },
-  refusals: { logBehind: '不投：自己的日志较新', leaderAlive: '忽略：认为 Leader 还在', staleTerm: '不投：任期更高' },
+  refusals: { logBehind: '不投：自己的日志较新', leaderAlive: '忽略：认为 Leader 还在', staleTerm: '不投：自己的任期更高' },
   noVote: '未收到请求',
 };

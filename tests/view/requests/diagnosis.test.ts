@@ -18,7 +18,7 @@ it('a put at the old leader of a partition was appended there, and had no quorum
     /^The write is lost and will never commit\. n3 appended the write, but got too few acknowledgements\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To fix this, heal the partition, or connect to n\d\.$/,
   );
   expect(hintOf(deadline(3), chinese)).toMatch(
-    /^这次写入没有生效，以后也不会提交。n3 已把写入追加到日志，但没有得到多数派的确认。.*可以修复分区，或者改连 n\d，然后重试。/,
+    /^这次写入没有生效，以后也不会提交。n3 已把写入追加到日志，但当时没有得到多数派的确认。.*可以修复分区，或者改连 n\d，然后重试。/,
   );
   expect(claimsOf(frame())).toContainEqual(
     expect.objectContaining({ member: 3, repairs: [expect.objectContaining({ type: 'heal' })] }),

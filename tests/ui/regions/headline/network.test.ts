@@ -60,13 +60,13 @@ test.each([
 });
 
 test.each([
-  ['drop MsgAppResp 1,2>3; release', 'Stopped dropping MsgAppResp on all links', '不再丢弃所有链路上的 MsgAppResp'],
-  ['drop next MsgVote 1>2; release 1>2', 'Stopped dropping MsgVote on n1 → n2', '不再丢弃 n1 发往 n2 的 MsgVote'],
-  ['drop MsgVote 1>2; hold MsgApp 3>1; release MsgApp', 'Stopped holding MsgApp on all links', '不再拦截所有链路上的 MsgApp'],
+  ['drop MsgAppResp 1,2>3; release', 'Stopped dropping MsgAppResp on all links', '所有链路上的 MsgAppResp 不再被丢弃'],
+  ['drop next MsgVote 1>2; release 1>2', 'Stopped dropping MsgVote on n1 → n2', 'n1 发往 n2 的 MsgVote 不再被丢弃'],
+  ['drop MsgVote 1>2; hold MsgApp 3>1; release MsgApp', 'Stopped holding MsgApp on all links', '所有链路上的 MsgApp 不再被拦截'],
   [
     'drop MsgVote 1>2; drop MsgProp 1>3; hold MsgApp 3>1; release',
     'Stopped dropping messages and holding MsgApp on all links',
-    '不再丢弃所有链路上的消息，也不再拦截 MsgApp',
+    '所有链路上的消息不再被丢弃，MsgApp 也不再被拦截',
   ],
   ['duplicate all 10%; hold MsgApp 3>1; release 3>2', 'Found no drop or hold fault to end', '没有相应的丢弃或拦截故障，无需解除'],
 ])('a release says which faults it ends: %s', async (script, english, chinese) => {
