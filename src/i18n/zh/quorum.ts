@@ -99,7 +99,7 @@ export const quorum: typeof english = {
   noElection: '选不出 Leader',
   faults: describeFaults,
   callWaits: (call, asked, ends) =>
-    `${call === OTHER_REQUEST ? '这个请求' : `“${call}”`}要等 ${asked} 连上多数派才能完成${ends ? '，否则会超时' : ''}。`,
+    `${call === OTHER_REQUEST ? '已发出的请求' : `“${call}”`}要等 ${asked} 连上多数派才能完成${ends ? '，否则会超时' : ''}。`,
 
   conflict: (index) => `索引 ${index} 处日志冲突`,
   conflictEntry(what, term, disks) {
