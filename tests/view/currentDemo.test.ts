@@ -1,6 +1,6 @@
 /** What belongs to an earlier demo goes quiet, on the cards and in the Store. Client N is connected to member N. */
 import { expect, onTestFinished, test } from 'vitest';
-import { isCurrent, storeSubject } from '../../src/view/index.ts';
+import { isCurrent, isLatest, isValidAt, storeSubject } from '../../src/view/index.ts';
 import { openCluster } from '../ui/regions/headline/typedCluster.ts';
 import { cardViews } from '../ui/stageCards.ts';
 
@@ -71,6 +71,15 @@ test('clearing the screen removes the finished cards and the marks, and leaves t
   expect(subject(clearedAt)).toMatchObject({ request: undefined, watches: [] });
   run.seek(clearedAt - 1_000);
   expect(cards(clearedAt), 'before the clearing').toEqual(['1 watch', '2 put']);
+});
+
+test('a clearing invalidates an earlier frame that differs only in time', async () => {
+  const { run, enter } = openLecture();
+  await enter('put a 1');
+  const earlier = { ...run.frame() };
+  const later = { ...earlier, time: earlier.time + 1_000 };
+  expect(isLatest(earlier, earlier.time, later.time)).toBe(true);
+  expect(isValidAt(earlier, later)).toBe(false);
 });
 
 test('a result is current for one further action', async () => {

@@ -4,6 +4,7 @@
  * the user last cleared the screen.
  */
 import type { Change } from '../frame/changeTypes.ts';
+import { hasPassed } from '../frame/discreteState.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 
 /** A demo may take this many actions after one of its results, as in a put on the other side of a partition. */
@@ -54,8 +55,8 @@ function isAction({ type }: Change): boolean {
 }
 
 /** The first time whose events a clearing has left. While the playhead is before the clearing, it has removed nothing. */
-export function timeOfClearing({ time }: Frame, clearedAt = 0): number {
-  return time >= clearedAt && clearedAt > 0 ? clearedAt + 1 : 0;
+export function timeOfClearing(frame: Frame, clearedAt = 0): number {
+  return clearedAt > 0 && hasPassed(frame, clearedAt) ? clearedAt + 1 : 0;
 }
 
 /** The list keeps only the latest changes. If it has lost some, a match may have been among them. */
