@@ -58,6 +58,7 @@ test('nothing of the first demo is at full strength at the end of a lecture', as
   await test.step('Clear the screen keeps the watch and the list', async () => {
     await chooseMenuItem(page, 'view', 'clearScreen');
     await expect(lines).toHaveCount(0);
+    await expect(page.getByText('Type an etcdctl command'), 'only the idle console invites typing').toHaveCount(1);
     await expect(marks).toHaveCount(0);
     await expect(cards).toHaveText([/watch/]);
     await enter('put old/c 3');

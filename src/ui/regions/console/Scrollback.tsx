@@ -87,6 +87,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
   const start = Math.min(newestStart, keptStart ?? newestStart);
   const shown = allLines.filter(({ number }) => number >= start);
   const showEarlier = (): void => setKeptStart(allLines.at(-shown.length - PAGE)?.number ?? 0);
+  const invitesTyping = shown.length === 0 && until === Number.POSITIVE_INFINITY && tab.session.running === undefined;
   const inputLines = linesReadByCommands(allLines);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
@@ -211,7 +212,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
               {messages.console.earlier}
             </button>
           )}
-          {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
+          {invitesTyping && <p className={styles.empty}>{messages.console.empty}</p>}
           {groupTables(shown).map((group) =>
             Array.isArray(group) ? (
               <OutputTable

@@ -105,7 +105,9 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
       missing,
       plot: { ...span.current, left: left / scale, right: right / scale },
       before:
-        scrolls && span.current.from > 0 ? { text: messages.chrome.beforeScrubber(span.current.from), x: BUTTON_WIDTH } : undefined,
+        scrolls && span.current.from > 0
+          ? { text: messages.chrome.beforeScrubber(Math.max(SECOND, span.current.from)), x: BUTTON_WIDTH }
+          : undefined,
       width: width / scale,
       height: height / scale,
       messages,

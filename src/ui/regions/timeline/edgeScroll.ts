@@ -8,7 +8,7 @@ const FULL_SPEED_DISTANCE = 48;
 const RIGHT_INSET = 32;
 /** In spans per real second. */
 const MIN_SPEED = 0.2;
-const MAX_SPEED = 5;
+const MAX_SPEED = 2;
 /** A slow frame must not carry the playhead past the moment that the user is looking for. */
 const MAX_FRAME_MS = 200;
 

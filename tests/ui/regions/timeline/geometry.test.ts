@@ -41,8 +41,8 @@ describe('spanFor', () => {
 describe('a drag beyond an end', () => {
   const plot: Plot = { from: 600_000_000, to: 645_000_000, left: 100, right: 600 };
 
-  it('covers ten minutes in three seconds, but is slow just beyond the end', () => {
-    expect(3_000 * scrollSpeedAt(plot, 640_000_000, 50)).toBeLessThan(-600_000_000);
+  it('covers ten minutes in seven seconds, but is slow just beyond the end', () => {
+    expect(7_000 * scrollSpeedAt(plot, 640_000_000, 50)).toBeLessThan(-600_000_000);
     expect(1_000 * scrollSpeedAt(plot, 640_000_000, 98)).toBeGreaterThan(-10_000_000);
   });
 

@@ -8,14 +8,15 @@ import type { LineEditor } from './useLineEditor.ts';
 const MAX_SHOWN = 12;
 
 /**
- * The row shows in an empty console, and once it has something to complete. It then keeps its height until the line is entered or
- * erased, so that the output does not move with each word.
+ * The row shows in an empty, idle console, and once it has something to complete. It then keeps its height until the line is
+ * entered or erased, so that the output does not move with each word.
  */
 export function useHasSuggestionRow({ tab: { session }, items, isListed }: LineEditor): boolean {
   const [wasCompleting, setCompleting] = useState(false);
   const isCompleting = session.input !== '' && (wasCompleting || (items.length > 0 && session.historyAt === undefined));
   if (isCompleting !== wasCompleting) setCompleting(isCompleting);
-  return isListed || isCompleting || (session.lines.length === 0 && items.length > 0);
+  const isUnused = session.lines.length === 0 && session.running === undefined;
+  return isListed || isCompleting || (isUnused && items.length > 0);
 }
 
 export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
