@@ -118,11 +118,11 @@ test('an ordinary watch or del gets no hint, and no hint makes a request', async
 test('the headline says what is watched', async () => {
   const { enter, headline } = await openPage();
   for (const [line, english, chinese] of [
-    ['watch /app/', 'the key /app/. It gets changes from revision 4 on.', '监听 /app/ 这一个 key。'],
+    ['watch /app/', 'the key /app/. It gets changes from revision 4 on.', '监听 /app/ 这个 key。'],
     ['watch /app/ --prefix', 'the prefix /app/. ', '监听以 /app/ 开头的 key。'],
     ['watch "" --prefix', 'all keys. ', '监听所有 key。'],
     ['watch a k', 'the keys from a up to k. It gets changes from revision 4 on. The range excludes k.', '监听 a 到 k 之间的 key。'],
-    ['watch a --rev=9', 'the key a, from revision 9.', '从 revision 9 开始监听 a 这一个 key。'],
+    ['watch a --rev=9', 'the key a, from revision 9.', '从 revision 9 开始监听 a 这个 key。'],
   ] as const) {
     const { stop } = await enter(line);
     expect(headline()).toContain(`began to watch ${english}`);
