@@ -144,7 +144,7 @@ test('the third demo: an entry on one follower survives only if that one is elec
   await expect(page.locator('[data-live="false"]')).toBeVisible();
   await whileFastForwarding(page, () => expect(page.locator('[data-live="false"]')).toHaveCount(0));
   const committedBeforeStart = await inPage(page, (run) => run.frame().highestCommitIndex);
-  for (let i = 0; i < 2; i++) await press(page, next());
+  await press(page, next());
   await whileFastForwarding(page, () => expect(changeRows(page, 'caughtUp')).not.toHaveCount(0));
   // The started member publishes its attributes in an entry. Until it has that entry, the leader may send it no other.
   const lowestCommitIndex = () => inPage(page, (run) => Math.min(...run.frame().members.map(({ commitIndex }) => commitIndex)));

@@ -82,8 +82,7 @@ for (const { name, width, height, presentation } of SCREENS) {
         (run) => run.frame().flights.some(({ kind, count, to }) => kind === 'append' && count === 1 && to === 5),
         { stride: 2_000 },
       );
-      // The Store has drawn the question's request, so the new command has ended that selection.
-      await click(/^n3 → n5 · AppendEntries.*entry/);
+      await choose(/^n3 → n5 · AppendEntries.*entry/);
       await expectFit('It was lost');
       await advanceBy(page, 300_000);
       await expectAnswer('cut off from n3');

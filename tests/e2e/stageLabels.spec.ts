@@ -97,20 +97,24 @@ function drawSituation(prng: Prng, members: number, turn: number) {
   });
   const steps: readonly (readonly [number, Action])[] = [
     [3, call(1, 1, 1, 'uvwxyz')],
-    [3.4, call(3, 2, reader)],
     [3.5, { type: 'cut', cause: 'wall:1', links: linksBetween(ring.slice(0, size), ring.slice(size)), wall }],
-    [3.6, call(1, 3, one, 'yellow')],
-    [3.6, call(2, 4, other, 'purple')],
+    [3.6, call(1, 2, one, 'yellow')],
+    [3.6, call(2, 3, other, 'purple')],
     ...faults.map((fault) => [4, fault] as const),
+    [4, call(3, 4, reader)],
   ];
   const journal = steps.map(([at, action], order) => ({ at: Math.round(at * SECOND), order, action }));
   // On a phone, the labels of the wall and the faults can leave no room for the whole request.
   const clients = {
     [one]: /(put abcdef |abcdef=)yel(low|l?o?…)\s?\S/,
     [other]: /(put abcdef |abcdef=)pur(ple|p?l?…)\s?\S/,
-    [reader]: /get abcdef.*uvwxyz/,
+    [reader]: /get abcdef.*(uvwxyz|yellow|purple)/,
   };
-  return { plan: { scenario: { members, seed: 7 }, journal, nextCall: 5, openAt: between(prng, 42, 60) * 100_000 }, clients };
+  return {
+    plan: { scenario: { members, seed: 7 }, journal, nextCall: 5, openAt: between(prng, 42, 60) * 100_000 },
+    clients,
+    other,
+  };
 }
 
 for (const [index, { presentation, sizes }] of WINDOWS.entries())
@@ -120,7 +124,7 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
       const prng = createPrng(index, language);
       const withMessages = new Set<number>();
       for (const [turn, members] of (language === 'en' ? [3, 5, 7, 9] : [4, 6, 7, 8]).entries()) {
-        const { plan, clients } = drawSituation(prng, members, turn + (language === 'en' ? 0 : 4));
+        const { plan, clients, other } = drawSituation(prng, members, turn + (language === 'en' ? 0 : 4));
         // The two modes take turns, so that together they show every number of members and every kind of fault.
         if (!IS_EXHAUSTIVE && turn % 2 === index) continue;
         await page.evaluate((each) => window.etcdscope?.open(each).pause(), plan);
@@ -144,8 +148,10 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
             .soft(report.values, state)
             .toEqual(values.fill(expect.stringMatching(/^(abcdef=)?(uvw…→)?(uvwx(yz|…)|yellow|purple)/)));
           if (isCrowded) continue;
-          // Where there is little room, the card of a finished request gives way.
-          const shown = Object.entries(clients).filter(([member]) => (width > 1300 && members < 8) || member in report.clients);
+          // Where there is little room, the card of a finished request gives way. The other side's put may have ended before the
+          // faults, and then its card has left.
+          const isRequired = (member: string) => width > 1300 && members < 8 && Number(member) !== other;
+          const shown = Object.entries(clients).filter(([member]) => isRequired(member) || member in report.clients);
           const expected = shown.map(([member, text]) => [member, expect.stringMatching(text)]);
           expect.soft(report.clients, state).toEqual(Object.fromEntries(expected));
           for (const card of report.idleClients)

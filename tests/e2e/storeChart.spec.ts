@@ -40,23 +40,24 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   const selected = grid.getByRole('gridcell', { selected: true });
   const column = (revision: number) => chart.locator(`[data-column="${revision}"]`);
 
-  await test.step('four keys, five revisions and a watch are whole at 16 px, and the divider makes room for more', async () => {
+  await test.step('four keys, four revisions and a watch are whole at 16 px, and the divider makes room for more', async () => {
     for (const key of [...JOBS, 'zone']) await runLine(page, `put ${key} daily`);
     await typeLine(page, 'watch /cron/jobs/ --prefix');
     await advanceBy(page, SECOND / 10);
     await newSessionButton(page).click();
     await runLine(page, `put ${JOBS[0]} hourly`);
-    await runLine(page, 'get /cron/jobs/ --prefix --rev=6');
-    await expect(chart.locator('[data-request]')).toContainText('3 keys · read at revision 6');
     await expect(chart.locator('[data-lane]')).toContainText('1 event received');
     await expect(keys).toContainText(NAMES);
     await expect(chart.locator('[data-prefix]')).toHaveText('/cron/jobs/');
-    await expect(chart.locator('[data-column] b')).toContainText(['5', '6', '7', '8', '9']);
+    await expect(chart.locator('[data-column] b')).toContainText(['6', '7', '8', '9']);
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
     await divider(page, 'column').press('End');
-    await expect(chart.locator('[data-column] b')).toContainText(['4', '5', '6', '7', '8', '9']);
+    await expect(chart.locator('[data-column] b')).toContainText(['5', '6', '7', '8', '9']);
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
     await expectAccessibleInBothThemes(page, '[data-chart]');
+    await runLine(page, 'get /cron/jobs/ --prefix --rev=6');
+    await expect(chart.locator('[data-request]')).toContainText('3 keys · read at revision 6');
+    await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
   });
 
   await test.step('the arrow keys select bars, also beyond the window', async () => {
