@@ -49,7 +49,7 @@ function withUnbrokenQuantities(text: string): ReactNode {
         {part}
       </span>
     ) : (
-      // biome-ignore lint/suspicious/noArrayIndexKey: as above
+      // biome-ignore lint/suspicious/noArrayIndexKey: two parts can have the same text, and they hold no state
       <Words key={i}>{part}</Words>
     ),
   );

@@ -6,7 +6,7 @@ import { perApp } from '../core/perApp.ts';
 import type { SequenceView } from '../core/stores/sequence.ts';
 import type { Settings } from '../core/stores/settings.ts';
 
-/** What is not stored with a run, as its consoles and its playhead are. */
+/** The view state of a run that the user has left. Its consoles and its playhead are stored with the run itself. */
 interface LeftView {
   readonly opened: OpenedState;
   /** The stored part of the arrangement. */

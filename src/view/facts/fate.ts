@@ -91,7 +91,7 @@ export function fateOfCall(frame: Frame, { id, member, term, index }: CallFrame)
   return !frame.members.some((each) => holds(each, entry)) && outlookOf(frame, entry) === 'unelectable' ? 'doomed' : 'open';
 }
 
-/** What decides an entry of the latest cluster. */
+/** Whether an entry of the latest cluster will be committed, and why. */
 export type EntryOutlook =
   | 'committed'
   /** Another entry is committed at its index. */

@@ -25,7 +25,7 @@ import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
 export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
   dispatch(action: OpenedAction): void;
-  /** What the user has opened, for the action `restore`. */
+  /** The open views and panels and the selection, which the action `restore` takes. */
   opened(): OpenedState;
   /** Reads the inputs again. With `isResize`, it also measures the window. */
   refresh(isResize?: boolean): void;

@@ -17,7 +17,7 @@ export interface SelectedBar {
   readonly modRevision: number;
 }
 
-/** What Why? displaces when it opens. */
+/** The selection and the panels from before Why? opened. */
 export type BeforeWhy = Pick<Opened, 'selected' | 'selectedBar' | 'panels' | 'maximized'>;
 
 export interface Opened {
