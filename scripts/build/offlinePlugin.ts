@@ -8,7 +8,10 @@ import { editorFilesOf } from './editorTools.ts';
 import { GUIDE_FOLDER } from './guidePlugin.ts';
 import { SINGLE_FILE_NAME } from './singleFilePlugin.ts';
 
-/** @param source the service worker's entry file @param target the build's browser targets */
+/**
+ * @param source the service worker's entry file
+ * @param target the build's browser targets
+ */
 export function offline(source: string, target: readonly string[]): Plugin {
   let folder = '';
   let editorFiles: readonly string[] = [];

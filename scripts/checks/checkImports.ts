@@ -18,7 +18,7 @@ import { importEdgeOf } from './importGraph.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { memberNameError } from './memberNames.ts';
 import { checkOwnBox } from './ownBox.ts';
-import { findWideComments, readabilityError } from './readability.ts';
+import { findSeveralTags, findWideComments, readabilityError } from './readability.ts';
 import { findRestyledControls, sharedControlError } from './sharedControls.ts';
 import { isNode, type Node, parse, textOf, walk } from './syntaxTree.ts';
 import { findSharedTypeNames } from './typeNames.ts';
@@ -39,6 +39,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findHasSelectors(file, text) : [])),
     ...[...texts].flatMap(([file, text]) => checkLength(file, text)),
     ...[...texts].flatMap(([file, text]) => findWideComments(file, text)),
+    ...[...texts].flatMap(([file, text]) => findSeveralTags(file, text)),
     ...[...texts].flatMap(([file, text]) => (file.endsWith('.css') ? findRestyledControls(file, text) : [])),
     ...checkOwnBox(texts),
   ];

@@ -1,4 +1,7 @@
-/** Rejects three forms that are hard to read and that Biome accepts: paired declarations, ternary chains and wide comments. */
+/**
+ * Rejects forms that are hard to read and that Biome accepts: paired declarations, ternary chains, wide comments, and several JSDoc
+ * tags on one line.
+ */
 import { readFileSync } from 'node:fs';
 import { type Comment, commentsOf, isNode, type Node } from './syntaxTree.ts';
 import type { Violation } from './violation.ts';
@@ -24,6 +27,13 @@ export function findWideComments(file: string, text: string): Violation[] {
   return wideLines
     .filter(({ 0: line, index }) => checked.some(({ start, end }) => start < index + line.length && end > index + LINE_WIDTH))
     .map(({ index }) => ({ file, line: text.slice(0, index).split('\n').length, why }));
+}
+
+/** Finds the lines of doc comments that hold more than one `@param` or `@returns`. */
+export function findSeveralTags(file: string, text: string): Violation[] {
+  const why = 'has several JSDoc tags: put each on a line of its own';
+  const severalTags = /^\s*\/?\*(?:.* @(?:param|returns) ){2}/;
+  return text.split('\n').flatMap((line, i) => (severalTags.test(line) ? [{ file, line: i + 1, why }] : []));
 }
 
 /** Finds `const [a, b] = [x, y]`. With a spread, the literal is a real list and not a row of separate values. */

@@ -11,13 +11,19 @@ export interface Client {
 const HERE = 'scripts/clients';
 const ETCD3GW = 'etcd3gw==2.7.0';
 
-/** Builds the Go client and the real etcdctl. @returns undefined if the build failed; the reason has been printed */
+/**
+ * Builds the Go client and the real etcdctl.
+ * @returns undefined if the build failed; the reason has been printed
+ */
 export function buildGo(folder: string): Client | undefined {
   const isBuilt = make('Go', [['go', 'build', '-o', `${folder}/`, './programs', './etcdctl']], `${HERE}/go`);
   return isBuilt ? { language: 'Go', command: [join(folder, 'programs')] } : undefined;
 }
 
-/** Builds the real etcd and etcdutl. @returns whether that succeeded; the reason has been printed otherwise */
+/**
+ * Builds the real etcd and etcdutl.
+ * @returns whether that succeeded; the reason has been printed otherwise
+ */
 export function buildEtcd(folder: string): boolean {
   return make('Go', [['go', 'build', '-o', `${folder}/`, './etcd', 'go.etcd.io/etcd/etcdutl/v3']], `${HERE}/go`);
 }

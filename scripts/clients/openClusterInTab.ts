@@ -23,7 +23,10 @@ const PERMISSIVE_CONTEXT: FaultContext = {
   isSlowed: () => true,
 };
 
-/** Serves `dist/`. @param plan the argument of `etcdscope.open` (src/ui/app/scriptingApi.ts); omitted: the default run */
+/**
+ * Serves `dist/`.
+ * @param plan the argument of `etcdscope.open` (src/ui/app/scriptingApi.ts); omitted: the default run
+ */
 export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' | 'control' | 'close'>> {
   const site = await serve({ root: 'dist', onPage: (page) => page.offer(TAB, tabPorts(page, 0)) });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });

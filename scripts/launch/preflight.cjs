@@ -13,7 +13,10 @@ const OLDEST_NODES = require('../../package.json')
 const IN_CHECKOUT = '--no-dry-run --no-global --location=project --no-install-links';
 const INSTALL = `npm ci --include=dev ${IN_CHECKOUT} --no-audit --no-fund --loglevel=error`;
 
-/** @param {string} version @returns {boolean} */
+/**
+ * @param {string} version
+ * @returns {boolean}
+ */
 function isSupportedNode(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   return OLDEST_NODES.some((oldest, index) => {
@@ -36,7 +39,10 @@ function packagesOf(lockfile) {
   }
 }
 
-/** npm writes its own lockfile into node_modules last, so an interrupted install has none. @returns {boolean} */
+/**
+ * npm writes its own lockfile into node_modules last, so an interrupted install has none.
+ * @returns {boolean}
+ */
 function hasLockedDependencies() {
   const installed = packagesOf('node_modules/.package-lock.json');
   const locked = Object.entries(packagesOf('package-lock.json')).filter(([folder]) => folder.startsWith('node_modules/'));

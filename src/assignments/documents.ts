@@ -54,7 +54,10 @@ export interface Found {
   readonly link?: LinkText;
 }
 
-/** Reads a JSON file, or a plain text with links. Mails, archives and HTML need `readInputs`. @returns at least one result */
+/**
+ * Reads a JSON file, or a plain text with links. Mails, archives and HTML need `readInputs`.
+ * @returns at least one result
+ */
 export function readDocuments(file: Bytes): readonly ReadDocument[] {
   if (file.length > MAX_FILE_BYTES) return [tooLong(file)];
   const text = readText(file);

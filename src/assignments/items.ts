@@ -31,7 +31,10 @@ export function questionsOf(item: Item): readonly Question[] {
   return item.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
 }
 
-/** A student's exercises, in the order of `Work.answers`. Stored grades depend on them. @param index the item's position */
+/**
+ * A student's exercises, in the order of `Work.answers`. Stored grades depend on them.
+ * @param index the item's position
+ */
 export function exercisesOf(digest: string, index: number, { kinds, count }: PracticeItem, name: string): readonly ExerciseId[] {
   return assignedExercises(digest, index, name, kinds, count);
 }

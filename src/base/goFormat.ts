@@ -1,6 +1,9 @@
 /** Formats durations, sizes and timestamps as Go's libraries do. */
 
-/** Formats like Go's time.Duration: `0s`, `5ns`, `850µs`, `3.64022ms`, `1.2s`, `1m0.5s`, `1h0m0s`. @param micros µs */
+/**
+ * Formats like Go's time.Duration: `0s`, `5ns`, `850µs`, `3.64022ms`, `1.2s`, `1m0.5s`, `1h0m0s`.
+ * @param micros µs
+ */
 export function goDuration(micros: number): string {
   if (micros < 0) return `-${goDuration(-micros)}`;
   if (micros === 0) return '0s';

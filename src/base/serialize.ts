@@ -40,7 +40,10 @@ const TAG = {
 const SHARED = 16;
 const SMALL = 32;
 
-/** Serializes values. Throws on anything but plain data, such as a function. @param roots may share references */
+/**
+ * Serializes values. Throws on anything but plain data, such as a function.
+ * @param roots may share references
+ */
 export function pack(roots: readonly unknown[]): Packed {
   const out = createWriter();
   const starts = roots.map((root) => {

@@ -34,7 +34,10 @@ export interface Channel {
 export type Service = (greeting: unknown, id: Subchannel) => SubchannelHandler;
 
 export interface Subchannel {
-  /** Does nothing after the subchannel has ended. @returns false on backpressure: wait for `onDrain` before sending more */
+  /**
+   * Does nothing after the subchannel has ended.
+   * @returns false on backpressure: wait for `onDrain` before sending more
+   */
   send(message: unknown): boolean;
   /** @param reason a string that the other end understands; omitted: a normal end */
   end(reason?: string): void;

@@ -75,7 +75,10 @@ async function compileFiles(files: readonly string[]): Promise<boolean> {
   return hasFailure;
 }
 
-/** @param only the ids to compile; empty for all @returns whether an expectation failed */
+/**
+ * @param only the ids to compile; empty for all
+ * @returns whether an expectation failed
+ */
 async function compileBuiltIn(only: readonly string[]): Promise<boolean> {
   const catalog = readCatalog();
   const ids = [...catalog.lessons, ...catalog.drills, ...catalog.scenes, { id: 'lab' }].map(({ id }) => id);

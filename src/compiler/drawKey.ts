@@ -18,7 +18,10 @@ export const DRAW_PRESETS = new Map<string, readonly PicturePart[]>([
   ['simple', SIMPLE_PARTS],
 ]);
 
-/** Reads a preset, a list of parts, or a list of changes to `before` or to a preset. @returns undefined for the default parts */
+/**
+ * Reads a preset, a list of parts, or a list of changes to `before` or to a preset.
+ * @returns undefined for the default parts
+ */
 export function readDraw(node: YamlNode, before: MarkStop['draw']): MarkStop['draw'] {
   const items = Array.isArray(node.json()) ? node.items('draw') : [node];
   const first = items[0]?.text() ?? '';

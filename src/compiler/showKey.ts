@@ -13,7 +13,10 @@ export interface ShowSource extends Readonly<Partial<Record<'line' | 'entry' | '
   readonly member: number | undefined;
 }
 
-/** @param members the ordinals that exist at this step @param commands the names that exist at this step */
+/**
+ * @param members the ordinals that exist at this step
+ * @param commands the names that exist at this step
+ */
 export function readShow(node: YamlNode, members: readonly number[], commands: readonly string[]): ShowSource {
   const fields: Partial<Record<(typeof SHOW_KEYS)[number], YamlNode>> = node.isMapping()
     ? node.fields(...SHOW_KEYS)

@@ -16,7 +16,10 @@ export function formatHint(messages: Messages, hint: Hint, corrections: readonly
   return toPlainText(formatRichHint(messages, hint, corrections));
 }
 
-/** The same with its proposed commands. @param corrections the typed line with the hint applied; see `correctedLines` */
+/**
+ * The same with its proposed commands.
+ * @param corrections the typed line with the hint applied; see `correctedLines`
+ */
 export function formatRichHint(messages: Messages, hint: Hint, corrections: readonly string[]): RichText {
   if (hint.code === 'unknownCommand' && corrections.length > 0) return messages.consoleHints.tryInstead(corrections);
   return joinRich([sentencesOf(messages, hint), ...corrections.map(propose)], ' ');

@@ -51,7 +51,10 @@ async function answer(page: Page, question: number, choice: number): Promise<voi
   await group.getByRole('button', { name: 'Submit answer' }).click();
 }
 
-/** Crashes or restarts a member in the challenge, and leaves the attempt unfinished. @returns the attempt's actions */
+/**
+ * Crashes or restarts a member in the challenge, and leaves the attempt unfinished.
+ * @returns the attempt's actions
+ */
 async function attempt(page: Page, member: number): Promise<readonly unknown[]> {
   await showTasks(page);
   await button(page, /· Challenge: /).click();

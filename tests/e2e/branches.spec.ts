@@ -63,7 +63,10 @@ async function waitUntilStored(page: Page, present: number): Promise<void> {
   await expect.poll(() => storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
 }
 
-/** Opens an autosaved run and starts a second branch. @returns the digests of the first branch, and the branch list */
+/**
+ * Opens an autosaved run and starts a second branch.
+ * @returns the digests of the first branch, and the branch list
+ */
 async function openTwoBranches(page: Page, seconds = 2) {
   await openUnseeded(page);
   await advanceBy(page, seconds * SECOND);

@@ -6,7 +6,10 @@ export const headline = (page: Page) => page.locator('[data-region="statement"]'
 export const largeLine = (page: Page) => headline(page).locator('h2');
 export const smallLine = (page: Page) => headline(page).locator('p[data-mode]');
 
-/** Expects the large line to state this type of fact. @param names members, keys or values that it must mention */
+/**
+ * Expects the large line to state this type of fact.
+ * @param names members, keys or values that it must mention
+ */
 export async function expectHeadline(page: Page, type: ClusterActivity['type'], ...names: readonly string[]): Promise<void> {
   await expect(headline(page)).toHaveAttribute('data-activity', type);
   await expect(largeLine(page)).toBeVisible();

@@ -150,7 +150,10 @@ export interface AdvanceOptions<Arg> {
   readonly arg?: Arg;
 }
 
-/** Advances virtual time until a condition holds; fails after `within`. @returns the virtual time at which it held */
+/**
+ * Advances virtual time until a condition holds; fails after `within`.
+ * @returns the virtual time at which it held
+ */
 export async function advanceUntil<Arg = undefined>(
   page: Page,
   condition: (run: Run, arg: Arg) => boolean,

@@ -102,7 +102,10 @@ async function resize(page: Page, size: Size): Promise<void> {
   });
 }
 
-/** Checks the layout at each size. @param unscrolledRegions the regions that must not need scrolling on a desktop */
+/**
+ * Checks the layout at each size.
+ * @param unscrolledRegions the regions that must not need scrolling on a desktop
+ */
 async function expectLayoutAt(
   page: Page,
   state: string,

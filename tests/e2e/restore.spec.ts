@@ -41,7 +41,10 @@ async function runCommand(page: Page, line: string): Promise<readonly string[]> 
     .map(({ text }) => text);
 }
 
-/** Builds a store with versions, a deletion and a compaction. @returns the file that `snapshot save` downloads */
+/**
+ * Builds a store with versions, a deletion and a compaction.
+ * @returns the file that `snapshot save` downloads
+ */
 async function saveSnapshot(page: Page): Promise<Buffer> {
   for (const line of ['put color amber', 'put name raft', 'del name', 'put shape ring', 'compact 5']) await runCommand(page, line);
   const downloading = page.waitForEvent('download');

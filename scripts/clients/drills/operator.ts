@@ -54,7 +54,10 @@ export async function followRunbook(
   }
 }
 
-/** Ignores every error, and leaves a placeholder that was never printed as it is. @returns the result of the last block */
+/**
+ * Ignores every error, and leaves a placeholder that was never printed as it is.
+ * @returns the result of the last block
+ */
 export async function followBlindly(
   machines: Machines,
   steps: readonly string[],

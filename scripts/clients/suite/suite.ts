@@ -38,7 +38,10 @@ const LOGS = resolve('test-results/suite');
 type Verdict = 'passed' | 'failed' | 'leftOut';
 export type Tally = Record<Verdict, number>;
 
-/** @param folder receives the build output @param wanted packages and test name prefixes; empty: all */
+/**
+ * @param folder receives the build output
+ * @param wanted packages and test name prefixes; empty: all
+ */
 export async function runSuite(folder: string, wanted: readonly string[]): Promise<Tally> {
   await buildServe(folder);
   const tests = copyTests(folder);
@@ -110,7 +113,10 @@ async function buildServe(folder: string): Promise<void> {
   });
 }
 
-/** Copies etcd's tests, at the version of the Go client in go.mod, and swaps in our `cluster.go`. @returns their folder */
+/**
+ * Copies etcd's tests, at the version of the Go client in go.mod, and swaps in our `cluster.go`.
+ * @returns their folder
+ */
 function copyTests(folder: string): string {
   const [, version = ''] = /go\.etcd\.io\/etcd\/client\/v3 (v\S+)/.exec(readFileSync('scripts/clients/go/go.mod', 'utf8')) ?? [];
   const { Dir } = JSON.parse(run('go', ['mod', 'download', '-json', `${MODULE}@${version}`], folder)) as { readonly Dir: string };

@@ -42,13 +42,19 @@ import {
 import { isSilent, setLevel, withIndent, write } from './interactionOutput.ts';
 import { parseOperations } from './parseConfChange.ts';
 
-/** Creates the state for one interaction file. @returns a function that runs each command and returns its output */
+/**
+ * Creates the state for one interaction file.
+ * @returns a function that runs each command and returns its output
+ */
 export function createInteractionPlayer(): (directive: Directive) => string {
   const environment = createEnvironment();
   return (directive) => runInteractionCommand(environment, directive);
 }
 
-/** Runs one command. @returns its output and the members' log lines, followed by any error; `ok` if there is none */
+/**
+ * Runs one command.
+ * @returns its output and the members' log lines, followed by any error; `ok` if there is none
+ */
 function runInteractionCommand(environment: InteractionEnvironment, directive: Directive): string {
   const { output } = environment;
   output.text = '';

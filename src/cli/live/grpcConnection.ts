@@ -61,7 +61,10 @@ const TOO_LARGE: GrpcStatus = {
   message: `the response exceeds the ${MAX_MESSAGE / 2 ** 20} MiB that a tab can hold: use --limit, --keys-only or a longer prefix`,
 };
 
-/** @param endpoint `host:port` @param tlsConfig undefined: no TLS */
+/**
+ * @param endpoint `host:port`
+ * @param tlsConfig undefined: no TLS
+ */
 export function createGrpcConnection(endpoint: string, tlsConfig: TlsConfig | undefined): GrpcConnection {
   let opening: Promise<ClientHttp2Session> | undefined;
   let current: ClientHttp2Session | undefined;

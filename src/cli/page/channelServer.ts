@@ -15,7 +15,10 @@ const MAX_BUFFERED_BYTES = 512 * 1024 * 1024;
 const POLICY_VIOLATION = 1008;
 
 export interface Channels {
-  /** Responds with the channel key if the request comes from the server's own page. @returns false for any other URL or method */
+  /**
+   * Responds with the channel key if the request comes from the server's own page.
+   * @returns false for any other URL or method
+   */
   handleKeyRequest(request: IncomingMessage, response: ServerResponse): boolean;
   close(): void;
 }

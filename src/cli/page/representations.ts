@@ -13,7 +13,10 @@ export interface Representation {
   readonly etag: string;
 }
 
-/** @param acceptEncoding the request's header @returns undefined if the file cannot be read */
+/**
+ * @param acceptEncoding the request's header
+ * @returns undefined if the file cannot be read
+ */
 export type SelectRepresentation = (file: string, stats: Stats, acceptEncoding: string) => Representation | undefined;
 
 /** In order of preference. */

@@ -16,7 +16,10 @@ export interface Control {
 
 const MAX_BODY_LENGTH = 100_000;
 
-/** @param execute runs one control line @param save returns the run so far as a file, or the reason why there is none */
+/**
+ * @param execute runs one control line
+ * @param save returns the run so far as a file, or the reason why there is none
+ */
 export function openControl(execute: (line: string) => Promise<ControlResponse>, save: () => Buffer | string): Promise<Control> {
   const key = `/${newKey()}`;
   const server = createServer((request, response) => {

@@ -12,7 +12,10 @@ import { FileError } from './outputFiles.ts';
  */
 type StartTime = (pid: number) => string | undefined;
 
-/** Throws {@link FileError} if another process holds the lock, or the lock file cannot be created. @returns releases the lock */
+/**
+ * Throws {@link FileError} if another process holds the lock, or the lock file cannot be created.
+ * @returns releases the lock
+ */
 export function acquireFileLock(path: string, self = process.pid, startTimeOf: StartTime = processStartTime): () => void {
   const folder = dirname(path);
   const nameOf = (pid: number, startTime: string) => `${basename(path)}.${pid}-${startTime}.lock`;

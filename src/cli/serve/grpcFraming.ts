@@ -55,7 +55,10 @@ export function readFrames(
   });
 }
 
-/** @param format the frame's first byte: 0 is uncompressed, 1 compressed @returns the message, or grpc-go's error */
+/**
+ * @param format the frame's first byte: 0 is uncompressed, 1 compressed
+ * @returns the message, or grpc-go's error
+ */
 function unpack(format: number, isGzip: boolean, bytes: Buffer, maxBytes: number): Bytes | GrpcStatus {
   if (format === 0) return bytes.toString('latin1');
   if (format > 1) return { code: INTERNAL, message: `grpc: received unexpected payload format ${format}` };

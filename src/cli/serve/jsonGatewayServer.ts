@@ -59,7 +59,10 @@ export function requestOf({ method = '', url = '', rawHeaders }: IncomingMessage
   return { method, target: url.replace(/^https?:\/\/[^/?]*\/?/i, '/'), headers, body };
 }
 
-/** Runs a gateway request and writes its response to `sink`. @param onEnd may be called before this returns */
+/**
+ * Runs a gateway request and writes its response to `sink`.
+ * @param onEnd may be called before this returns
+ */
 export function runGateway(
   request: HttpRequest,
   sink: HttpSink,

@@ -43,7 +43,10 @@ export interface KeepParser {
   finish(): CommittedLog;
 }
 
-/** A record as a line, with its checksum. @param previous the checksum of the line before; 0 for the header and the snapshot */
+/**
+ * A record as a line, with its checksum.
+ * @param previous the checksum of the line before; 0 for the header and the snapshot
+ */
 export function encodeLine(record: object, previous: number): { readonly line: string; readonly crc: number } {
   const body = JSON.stringify(record).slice(0, -1);
   const crc = crc32(body, previous);

@@ -42,7 +42,10 @@ export interface Server {
   readonly control: string;
   /** Carries out one control line. */
   execute(line: string): Promise<ControlResponse>;
-  /** The run so far as a run file, or the reason why there is none. @param warn called if the run had to be shortened */
+  /**
+   * The run so far as a run file, or the reason why there is none.
+   * @param warn called if the run had to be shortened
+   */
   save(warn?: (message: string) => void): Buffer | string;
   /** Resolves with the error if the keep file cannot be written. The cluster has then stopped, and acknowledges nothing more. */
   readonly failure: Promise<unknown>;

@@ -16,7 +16,10 @@ import { MAX_MEMBERS } from '../../sim/index.ts';
 import { MAX_PORT, openPorts, portsFrom } from './memberPortManager.ts';
 import type { MemberSource } from './memberSource.ts';
 
-/** @param page the channel to the tab @param first the first member's port, unless the page had ports before; 0: any */
+/**
+ * @param page the channel to the tab
+ * @param first the first member's port, unless the page had ports before; 0: any
+ */
 export function tabPorts(page: Channel, first: number): Service {
   return (greeting, subchannel) => {
     const { ports: previousPorts, cluster } = greeting as TabGreeting; // checked below

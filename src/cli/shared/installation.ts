@@ -9,7 +9,8 @@ export const isInstalled = !import.meta.url.endsWith('.ts');
 export const PROGRAM = 'etcdscope';
 
 /**
- * How the user invokes a command: `npm run -s sim --` or `etcdscope sim`. @param isForHelp omits `-s`, as npm's banner does no harm
+ * How the user invokes a command: `npm run -s sim --` or `etcdscope sim`.
+ * @param isForHelp omits `-s`, as npm's banner does no harm
  */
 export function invocationOf(command: string, isForHelp = false): string {
   if (command === PROGRAM) return isInstalled ? PROGRAM : 'npm start "--"'; // PowerShell can lose a bare --

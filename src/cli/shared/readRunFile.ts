@@ -3,7 +3,10 @@ import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
 import { readRunFile, type SavedRun } from '../../runs/index.ts';
 import { readFileBytes, UsageError } from './parseArguments.ts';
 
-/** Throws {@link UsageError} if the file is invalid. @param command the prefix of the warning about unknown fields */
+/**
+ * Throws {@link UsageError} if the file is invalid.
+ * @param command the prefix of the warning about unknown fields
+ */
 export function readRun(path: string, command: string): SavedRun {
   const read = readRunFile(readFileBytes(path));
   if (!read.ok) {

@@ -251,7 +251,10 @@ class Player {
     this.#recordCommand(background.step, args, collected, { signal });
   }
 
-  /** Signals a running program and lets it clean up if the signal allows that. @returns the signal, if it terminated the program */
+  /**
+   * Signals a running program and lets it clean up if the signal allows that.
+   * @returns the signal, if it terminated the program
+   */
   #interrupt(collected: CollectedRun, signal: string, timeout = CLEANUP_TIMEOUT): string | undefined {
     const exit = () => collected.exit;
     if (exit() !== undefined) return undefined;

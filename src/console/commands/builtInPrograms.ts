@@ -88,7 +88,10 @@ export function* runInShell(words: readonly Bytes[], env: EnvironmentVariables, 
   return 127;
 }
 
-/** Prints a syntax error and returns 2, as shells do. @param line the line number; omitted for single-line input */
+/**
+ * Prints a syntax error and returns 2, as shells do.
+ * @param line the line number; omitted for single-line input
+ */
 export function* reportTokenizeError(error: TokenizeError, errorPrefix = 'Error', line?: number): Steps<ExitCode> {
   const where = `at ${line === undefined ? '' : `line ${line}, `}column ${error.at + 1}`;
   const text =

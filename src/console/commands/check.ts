@@ -163,7 +163,10 @@ export function* checkDatascale(context: CommandContext): Steps<ExitCode> {
   return EXIT.success;
 }
 
-/** Opens a client and checks that no keys exist under the prefix. @param quote quotes the delete command in the error message */
+/**
+ * Opens a client and checks that no keys exist under the prefix.
+ * @param quote quotes the delete command in the error message
+ */
 function* openWithEmptyPrefix(
   context: CommandContext,
   clientCount: number,

@@ -39,7 +39,10 @@ export function* openClient(context: CommandContext): Steps<Result<ClientConfig,
   return yield* logInOrExit(client, login, dialTimeout);
 }
 
-/** Authenticates if there are credentials, and returns the client with its token. @param timeout µs, undefined for none */
+/**
+ * Authenticates if there are credentials, and returns the client with its token.
+ * @param timeout µs, undefined for none
+ */
 export function* logInOrExit<C extends Connection>(
   client: C,
   login: Login | undefined,
@@ -52,7 +55,10 @@ export function* logInOrExit<C extends Connection>(
   return fail(yield* exitForError(client, 'authenticate', token.error, timeout, { code }));
 }
 
-/** Exchanges credentials for a token; the token is undefined if authentication is disabled. @param timeout µs */
+/**
+ * Exchanges credentials for a token; the token is undefined if authentication is disabled.
+ * @param timeout µs
+ */
 export function* logIn(
   connection: Connection,
   login: Login,

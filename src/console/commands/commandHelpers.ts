@@ -152,7 +152,10 @@ export function* emitErrorHint(
   if (tls !== true) yield* emitHint(hintFor(error, { request, endpoints: dialEndpoints({ endpoints, tls }), timeout, ...details }));
 }
 
-/** Prints a response, or an error if the writer does not support it. @param simple overrides the `simple` writer's output */
+/**
+ * Prints a response, or an error if the writer does not support it.
+ * @param simple overrides the `simple` writer's output
+ */
 export function* display(
   response: PrintedResponse,
   options: Omit<PrintOptions, 'valueOnly'> & Partial<PrintOptions>,

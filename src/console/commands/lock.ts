@@ -277,7 +277,10 @@ function* hold(keeper: LeaseKeeper): Steps<boolean> {
   }
 }
 
-/** Deletes the candidate's key. @param revision if given, deletes the key only if this is its create revision */
+/**
+ * Deletes the candidate's key.
+ * @param revision if given, deletes the key only if this is its create revision
+ */
 function* release(client: ClientConfig, keeper: LeaseKeeper, key: Bytes, revision?: number): Steps<ExitCode> {
   const waitFailure = defaultDelete(key);
   const outcome =

@@ -18,7 +18,10 @@ export function* put(context: CommandContext): Steps<ExitCode> {
   return yield* callAndDisplay(context, request.value);
 }
 
-/** Builds the request from the arguments. @param readValue supplies a value that is not among the arguments; '' = none */
+/**
+ * Builds the request from the arguments.
+ * @param readValue supplies a value that is not among the arguments; '' = none
+ */
 export function* putRequest(
   context: Pick<CommandContext, 'name' | 'flags' | 'args'>,
   readValue: () => Steps<Bytes>,

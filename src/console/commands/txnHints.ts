@@ -114,7 +114,10 @@ export function suggestCompare(line: string): string | undefined {
   return parseCompare(utf8Encode(suggestionText)).ok ? suggestionText : undefined;
 }
 
-/** @param line a line that is not a valid operation @param isLast the line is in the last block */
+/**
+ * @param line a line that is not a valid operation
+ * @param isLast the line is in the last block
+ */
 export function hintForOperation(line: string, isLast: boolean): Hint {
   const notInput = hintForNonInput(line);
   if (notInput !== undefined) return notInput;

@@ -29,7 +29,10 @@ export class JsonBody {
     this.#unread += `${line}\n`;
   }
 
-  /** Takes the next value without waiting. @returns undefined where no complete value is buffered; fails with Go's error text */
+  /**
+   * Takes the next value without waiting.
+   * @returns undefined where no complete value is buffered; fails with Go's error text
+   */
   take<T>(type: ProtoMessage<T>): Result<T | undefined, Bytes> {
     const text = this.#unread;
     const span = scanJson(text, 0);
@@ -45,7 +48,10 @@ export class JsonBody {
     return value;
   }
 
-  /** Waits for the next value; the program must have no stream open. @returns undefined at the end of the body */
+  /**
+   * Waits for the next value; the program must have no stream open.
+   * @returns undefined at the end of the body
+   */
   *read<T>(type: ProtoMessage<T>): Steps<Result<T | undefined, Bytes>> {
     for (;;) {
       const value = this.take(type);

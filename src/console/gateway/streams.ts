@@ -68,7 +68,10 @@ export function endOfStream(error: ApiError): StreamEnd {
 
 export const STREAM_DONE: StreamEnd = { type: 'end', end: 'done' };
 
-/** Runs a streaming handler under the request's timeout. @param parts sends each chunk, and returns how the stream ended */
+/**
+ * Runs a streaming handler under the request's timeout.
+ * @param parts sends each chunk, and returns how the stream ended
+ */
 export function* beginStream(exchange: HttpExchange, parts: (send: StreamSink) => Steps<StreamEnd>): Steps<HttpEnd> {
   const stream = new StreamSink(exchange.sink);
   return yield* stream.finish(yield* withTimeout(exchange.timeout, parts(stream), endOfStream({ code: 'deadlineExceeded' })));

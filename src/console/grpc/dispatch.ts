@@ -78,7 +78,10 @@ function health(call: GrpcCall, answer: (service: Bytes) => void): GrpcHandler {
   return singleRequest(call, HealthCheckRequest, ({ service }) => sendRequest(call, { type: 'inspect' }, () => answer(service)));
 }
 
-/** Handles a call with a single request message. @param start returns a handle to cancel, if it started anything */
+/**
+ * Handles a call with a single request message.
+ * @param start returns a handle to cancel, if it started anything
+ */
 function singleRequest<T>(
   call: GrpcCall,
   type: ProtoMessage<T>,

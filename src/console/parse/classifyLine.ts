@@ -15,7 +15,10 @@ export interface EtcdctlLine {
   readonly flags: ParsedFlags;
 }
 
-/** Returns undefined if the line calls another program or etcdctl could not parse it. @param variables as in {@link tokenize} */
+/**
+ * Returns undefined if the line calls another program or etcdctl could not parse it.
+ * @param variables as in {@link tokenize}
+ */
 export function parseEtcdctlLine(line: string, variables?: Variables): EtcdctlLine | undefined {
   const tokens = tokenize(line, variables);
   if (!tokens.ok) return undefined;

@@ -15,7 +15,10 @@ export function isShellVariable(name: string): boolean {
   return SHELL_VARIABLES.has(name);
 }
 
-/** Whether a line uses expansions or predefined variables. @param variables the variables that the line uses */
+/**
+ * Whether a line uses expansions or predefined variables.
+ * @param variables the variables that the line uses
+ */
 export function needsShell(line: string, variables: readonly string[]): boolean {
   return variables.some(isShellVariable) || EXPANDED.test(maskQuoted(line).replace(COMMENT, ''));
 }

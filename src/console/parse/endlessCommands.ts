@@ -4,7 +4,10 @@ import { HELP_FLAG, LEASE_KEEP_ALIVE } from './commandTable.ts';
 import { commandName, findCommand, visibleFlags } from './findCommand.ts';
 import { boolFlag, parseFlags } from './flags.ts';
 
-/** Returns the command's name, or undefined if it exits by itself. @param words the arguments after `etcdctl` */
+/**
+ * Returns the command's name, or undefined if it exits by itself.
+ * @param words the arguments after `etcdctl`
+ */
 export function endlessCommand(words: readonly string[]): string | undefined {
   const found = findCommand(words.map(utf8Encode));
   if (!found.ok) return undefined;

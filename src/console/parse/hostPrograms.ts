@@ -72,7 +72,10 @@ export function formatMissingProgram([name = '', ...args]: readonly string[]): s
   return `bash: ${name}: ${name.includes('/') ? 'No such file or directory' : 'command not found'}\n`;
 }
 
-/** Returns the hint for a host program, given all words of the command. @param host the member whose host it was to run on */
+/**
+ * Returns the hint for a host program, given all words of the command.
+ * @param host the member whose host it was to run on
+ */
 export function hintForProgram(words: readonly string[], host?: number): Hint {
   const [name = '', ...args] = withoutPrefixes(words);
   const base = baseName(name);

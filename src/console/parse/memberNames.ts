@@ -4,7 +4,10 @@
 const NUMBERED_NAME = /(?:^|[\s@/=_*.-])([nm]|(?:etcd|node|infra|member|machine|server|host|master)[-_]?)0?(\d)(?![\da-z]|\.\d)/i;
 const KUBERNETES_TOOLS = /^(?:kubectl|oc|k3s|microk8s(?:\.kubectl)?)$/;
 
-/** Their ordinals, without duplicates. @param program decides whether `etcd-0` is a pod of a StatefulSet, which counts from 0 */
+/**
+ * Their ordinals, without duplicates.
+ * @param program decides whether `etcd-0` is a pod of a StatefulSet, which counts from 0
+ */
 export function membersIn(words: readonly string[], program = ''): readonly number[] {
   const ordinals = words.map((word) => {
     const [, prefix, digit = 0] = NUMBERED_NAME.exec(word) ?? [];

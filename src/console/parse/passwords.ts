@@ -88,7 +88,10 @@ export function guessPasswords(
 /** A line that closes a block of the shell. */
 const BLOCK_END = /^\s*(?:[})]|done|fi|esac|;;)(?:[\s;]|$)/;
 
-/** Whether lines that were never parsed may hold a password. @param isPrompted any of their commands may prompt */
+/**
+ * Whether lines that were never parsed may hold a password.
+ * @param isPrompted any of their commands may prompt
+ */
 export function mayHoldPassword(lines: readonly string[], isPrompted: boolean): boolean {
   const delimiters = [...lines.join('\n').matchAll(/<<-? *['"]?(\w+)/g)].map(([, word]) => word);
   const isSyntax = (line: string, at: number) =>

@@ -30,7 +30,10 @@ const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
 const COMPARISON = /^\s*\w+\s*[(（]\s*[^\s)]/;
 const OPERATION = /^\s*(?:put|get|del|delete)\s/;
 
-/** @param line a complete command @param linesBelow returns the lines pasted after it */
+/**
+ * @param line a complete command
+ * @param linesBelow returns the lines pasted after it
+ */
 export function pastedInputOf(line: string, linesBelow: () => readonly string[]): PastedInput {
   const command = parseEtcdctlLine(line, () => 'x');
   if (command === undefined || boolFlag(command.flags, HELP_FLAG)) return NO_INPUT;

@@ -75,7 +75,10 @@ export function commandsAmong(lines: readonly string[]): readonly string[] {
   return commands;
 }
 
-/** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */
+/**
+ * Counts the lines below a command that are its pasted output.
+ * @param below the lines pasted after the command
+ */
 export function countOutputLines(command: string, below: readonly string[]): number {
   const parsed = parseEtcdctlLine(command, () => 'x');
   let length = 0;

@@ -10,7 +10,10 @@ export function findPlaceholder(line: string, start = 0): { readonly from: numbe
   return found && { from: found.index, to: found.index + found[0].length };
 }
 
-/** Quotes a user's word if it reads like a placeholder. @param word quoted for the shell already, if it needs to be */
+/**
+ * Quotes a user's word if it reads like a placeholder.
+ * @param word quoted for the shell already, if it needs to be
+ */
 export function asLiteral(word: string): string {
   return findPlaceholder(word) === undefined ? word : `'${word}'`;
 }

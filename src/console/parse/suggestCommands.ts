@@ -63,7 +63,10 @@ export function hintForNewer(command: string, typed = ''): Hint | undefined {
   return name === undefined ? undefined : { code: 'newerApi', name };
 }
 
-/** A command in capitals or by another name, or a misspelled program. @param words the command and its arguments */
+/**
+ * A command in capitals or by another name, or a misspelled program.
+ * @param words the command and its arguments
+ */
 export function hintForCommand([typed = '', ...rest]: readonly string[]): Hint | undefined {
   const lower = typed.toLowerCase();
   const ended = ENDED_COMMANDS.get(lower);

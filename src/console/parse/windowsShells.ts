@@ -65,7 +65,10 @@ export function fromWindows(line: string): string {
   return call.replace('& ', '').replaceAll('\\', '/') + translate(line.slice(call.length));
 }
 
-/** Returns the part of a line that only PowerShell can run, if any. @param isWindows the line is known to be for Windows */
+/**
+ * Returns the part of a line that only PowerShell can run, if any.
+ * @param isWindows the line is known to be for Windows
+ */
 export function powerShellIn(line: string, isWindows: boolean): string | undefined {
   const assignment = assignmentIn(line);
   if (assignment !== undefined) return powerShellIn(assignment.rest, true);

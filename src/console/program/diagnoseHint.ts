@@ -24,7 +24,10 @@ import { checkGuesses, keyExists } from './keyGuesses.ts';
  */
 const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
 
-/** @param ownEndpoint the address that localhost resolves to @param client the client that sent the request */
+/**
+ * @param ownEndpoint the address that localhost resolves to
+ * @param client the client that sent the request
+ */
 export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | undefined, client = 0): Hint {
   const names = frame.members.map(({ name }) => name);
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];

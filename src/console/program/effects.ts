@@ -251,7 +251,10 @@ export function* call<R extends UnaryRequest>(
   return outcome;
 }
 
-/** Makes a call, or fails in the client if the deadline has already passed. @param timeout µs; undefined = none */
+/**
+ * Makes a call, or fails in the client if the deadline has already passed.
+ * @param timeout µs; undefined = none
+ */
 export function* callWithin<R extends UnaryRequest>(
   connection: Connection,
   request: R,

@@ -61,7 +61,10 @@ export type KeeperEvent =
   /** Reported once: the lease is gone, or no response arrived within its TTL. */
   | { readonly type: 'expired' };
 
-/** @param dialTimeout µs; 0 = none. @param at virtual µs: the first keep-alive is sent at once */
+/**
+ * @param dialTimeout µs; 0 = none.
+ * @param at virtual µs: the first keep-alive is sent at once
+ */
 export function createLeaseKeeper(connection: Connection, lease: Id64, dialTimeout: number, at: number): LeaseKeeper {
   const deadline = at + (dialTimeout === 0 ? DEFAULT_TTL : dialTimeout + FIRST_RESPONSE_MARGIN);
   return {
@@ -84,7 +87,10 @@ export function createIdleKeeper(connection: Connection): LeaseKeeper {
   return { ...createLeaseKeeper(connection, ZERO_ID, 0, 0), tick: undefined };
 }
 
-/** Waits for the next event while keeping the lease alive. @param until the virtual time (µs) at which it returns `late` */
+/**
+ * Waits for the next event while keeping the lease alive.
+ * @param until the virtual time (µs) at which it returns `late`
+ */
 export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Number.POSITIVE_INFINITY): Steps<KeeperEvent> {
   const stashed = keeper.stash.shift();
   if (stashed !== undefined) return stashed;

@@ -30,14 +30,18 @@ export interface Scripts extends SessionFileSystem {
   hasUserData(): boolean;
   /** A shell for another run, with the same files, functions and working directory, and without jobs. */
   fork(): Scripts;
-  /** Saves a file whose data is still to come. Until then, lines that need the shell wait. @param data must not reject */
+  /**
+   * Saves a file whose data is still to come. Until then, lines that need the shell wait.
+   * @param data must not reject
+   */
   saveLater(path: string, data: Promise<Bytes>): void;
   /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }
 
 /**
- * Checks the commands of one paste in order, so each sees the definitions before it. @param isPlain the text alone needs no shell
+ * Checks the commands of one paste in order, so each sees the definitions before it.
+ * @param isPlain the text alone needs no shell
  */
 export type PasteChecker = (text: string, isPlain: boolean) => SyntaxVerdict;
 

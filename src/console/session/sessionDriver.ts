@@ -72,7 +72,10 @@ export interface Shell {
 }
 
 export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintsForAdded'> {
-  /** Adds the current state of the cluster to a hint. @param ownEndpoint the address that localhost resolves to */
+  /**
+   * Adds the current state of the cluster to a hint.
+   * @param ownEndpoint the address that localhost resolves to
+   */
   readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
   /** Says how many lines of a paste are not shown, because they may hold a password. */
   readonly describeOmitted?: ((count: number) => string) | undefined;

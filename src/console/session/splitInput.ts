@@ -307,7 +307,10 @@ function rejectPaste(text: string, reader: InputReader, { verdict }: ParseFailur
   };
 }
 
-/** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */
+/**
+ * Creates a syntax checker for lines that need no shell.
+ * @param isShellCommand whether a first word belongs to the shell
+ */
 export function createSyntaxChecker(isShellCommand: (name: string) => boolean): SyntaxChecker {
   return (typed) => {
     const text = escapeFaultOperators(typed);

@@ -11,7 +11,10 @@ import type { SessionState } from './sessionState.ts';
 /** The session state when the line starts. */
 type LineContext = Pick<SessionState, 'env' | 'endpoints' | 'queue'>;
 
-/** Wraps `io` to add the hints for unset variables, lookalike characters and missing input. @param line the line as typed */
+/**
+ * Wraps `io` to add the hints for unset variables, lookalike characters and missing input.
+ * @param line the line as typed
+ */
 export function withLineHints(line: string, context: LineContext, sessionIo: ProgramIo): ProgramIo {
   const io = withLabelHint(line, sessionIo);
   const { env, endpoints } = context;

@@ -43,7 +43,11 @@ export function takeOutputs(member: Member): readonly MemberOutput[] {
   return outputs;
 }
 
-/** Handles one input. @param now the monotonic clock in µs @returns the resulting outputs, in order */
+/**
+ * Handles one input.
+ * @param now the monotonic clock in µs
+ * @returns the resulting outputs, in order
+ */
 export function handleInput(member: Member, input: MemberInput, now: number): readonly MemberOutput[] {
   assert(now >= member.now, 'time does not run backwards', { now, was: member.now });
   member.now = now;

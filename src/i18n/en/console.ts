@@ -78,7 +78,10 @@ export const console = {
   continuation: 'The command continues on this line.',
   openQuote: (quote: string) => `Type the closing ${quote} to end the string.`,
   discardLabel: 'Discard the command (Ctrl-C)',
-  /** @param menu the menu's name @param shown the label on its button */
+  /**
+   * @param menu the menu's name
+   * @param shown the label on its button
+   */
   slow: (menu: string, shown: string) =>
     `Playback is slowed down to show each step. To speed it up, use the “${menu}” menu beside the clock (now “${shown}”).`,
   stop: 'Ctrl-C',

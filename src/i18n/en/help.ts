@@ -4,7 +4,10 @@ export const help = {
   title: 'etcd and Raft, reimplemented in this tab',
   etcd: 'etcd is a distributed key-value store: Kubernetes keeps all of its state in it. Every member holds a replica of the data, so the cluster stays available when a minority fails. The leader orders all writes, and a write is committed once a quorum has persisted it.',
   first: 'Start here: crash the leader and watch the others elect a new one.',
-  /** @param latency in ms, or a range @param speed such as 1/50 */
+  /**
+   * @param latency in ms, or a range
+   * @param speed such as 1/50
+   */
   slow: (latency: string, speed: string) =>
     `Playback is slowed down on purpose. A message takes about ${latency} ms, too short to see, so single requests and elections play at ${speed} speed, and idle periods faster.`,
   example: 'In the cluster that the page opens with, the keys name and color are example data.',

@@ -19,7 +19,10 @@ export type ValueVerdict = { readonly value: number } & (
     }
 );
 
-/** A verdict for the initial value, then one for each put. @param history linearizable without the get that is asked about */
+/**
+ * A verdict for the initial value, then one for each put.
+ * @param history linearizable without the get that is asked about
+ */
 export function judgeValues(history: readonly KeyOperation[]): readonly ValueVerdict[] {
   const written = history.flatMap(({ type, value }) => (type === 'put' ? (value ?? []) : []));
   return [INITIAL_VALUE, ...written].map((value) => {

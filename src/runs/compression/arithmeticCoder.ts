@@ -9,7 +9,10 @@ import { type CompressionModel, learn, predict } from './model.ts';
 const END = 0;
 const MAX_UINT32 = 0xffff_ffff;
 
-/** @param text must not contain a zero byte @param model the model, which is updated in place */
+/**
+ * @param text must not contain a zero byte
+ * @param model the model, which is updated in place
+ */
 export function compress(text: Bytes, model: CompressionModel): Bytes {
   const out: number[] = [];
   let low = 0;
@@ -36,7 +39,10 @@ export function compress(text: Bytes, model: CompressionModel): Bytes {
   return out.map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** @param model in the same state as for {@link compress} @returns undefined as soon as the text exceeds `maxBytes` bytes */
+/**
+ * @param model in the same state as for {@link compress}
+ * @returns undefined as soon as the text exceeds `maxBytes` bytes
+ */
 export function decompress(bytes: Bytes, model: CompressionModel, maxBytes: number): Bytes | undefined {
   const out: string[] = [];
   let low = 0;

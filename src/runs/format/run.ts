@@ -147,7 +147,10 @@ function writtenChallenge({
   return hasStart ? challenge : undefined;
 }
 
-/** Writes the oldest version that can express the run. @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors */
+/**
+ * Writes the oldest version that can express the run.
+ * @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors
+ */
 export function writeRun(run: SavedRun, schemaUrl?: (fileName: string) => string): Json {
   const version = formatVersionOf(run);
   const { end, place, ...rest } = run;

@@ -36,7 +36,10 @@ export function printArithmetic(args: readonly string[], context: Context, statu
   }));
 }
 
-/** Fails unless just-bash computes the expression exactly: it has 53 bits, and 32 for bitwise operators. @param status `$?` */
+/**
+ * Fails unless just-bash computes the expression exactly: it has 53 bits, and 32 for bitwise operators.
+ * @param status `$?`
+ */
 export function checkArithmetic(args: readonly string[], context: Context, status: number): Promise<ExecResult> {
   const inspect = (value: bigint, isBitwise: boolean): void => {
     if (BigInt.asIntN(isBitwise ? 32 : 54, value) !== value)

@@ -73,7 +73,10 @@ function noSuchJob(builtin: string, name: string): ExecResult {
   return failed(`bash: ${builtin}: ${name === '%%' ? 'current' : name}: no such job`);
 }
 
-/** `kill %1`, `kill -9 $!`, `kill -s STOP $!`. Signals every job that exists. @returns undefined if an operand names no job */
+/**
+ * `kill %1`, `kill -9 $!`, `kill -s STOP $!`. Signals every job that exists.
+ * @returns undefined if an operand names no job
+ */
 export async function killJobs(host: ShellHost, args: readonly string[]): Promise<ExecResult | undefined> {
   const { jobs } = host.session;
   const [first = '', second = ''] = args;

@@ -61,7 +61,11 @@ export class OutputStream {
     return { ...exitWith(this.#lines === '' ? 1 : 0), stderr };
   }
 
-  /** The exit code of the whole pipeline. @param reader `file`, `grep` or '' @param batchCode the exit code of the last batch */
+  /**
+   * The exit code of the whole pipeline.
+   * @param reader `file`, `grep` or ''
+   * @param batchCode the exit code of the last batch
+   */
   exitCode(reader: string, batchCode: number, { env }: Context): number {
     const readerCode = reader === 'grep' ? Number(!this.hasMatched) : batchCode;
     const countsCommand = reader === 'file' || env.get('SHELLOPTS')?.includes('pipefail') === true;

@@ -7,7 +7,10 @@ export interface Aliases {
   readonly removed: readonly string[];
 }
 
-/** @param variables expands `$NAME` when the alias is defined @returns undefined if the line is neither command */
+/**
+ * @param variables expands `$NAME` when the alias is defined
+ * @returns undefined if the line is neither command
+ */
 export function readAliases(line: string, variables: Variables): Aliases | undefined {
   if (!/^\s*(?:un)?alias\s/.test(line)) return undefined;
   const tokens = tokenize(line, variables);

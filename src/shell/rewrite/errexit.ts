@@ -16,7 +16,10 @@ export function setsErrexit(node: unknown): boolean {
   return Object.values(node).some(setsErrexit);
 }
 
-/** @param statements changed in place @param statusCommand the internal command that exits with a given status */
+/**
+ * @param statements changed in place
+ * @param statusCommand the internal command that exits with a given status
+ */
 export function suspendErrexit(
   statements: readonly StatementNode[],
   isFunction: (name: string) => boolean,

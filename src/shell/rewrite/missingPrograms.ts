@@ -41,7 +41,10 @@ const NO_OUTPUT = /^(?:true|false|:|exit|return|break|continue)$/;
 /** Limits how many function calls are followed, so that recursion ends. */
 const MAX_CALLS = 500;
 
-/** @param missingValues from earlier commands; changed in place @returns the first value that would be empty */
+/**
+ * @param missingValues from earlier commands; changed in place
+ * @returns the first value that would be empty
+ */
 export function findMissingValue(
   script: ScriptNode,
   context: AnalysisContext,

@@ -154,7 +154,10 @@ function readsLines(reader: CommandNode, isLast: boolean): boolean {
   }
 }
 
-/** Makes a command append to the files that it would overwrite for each batch. @returns statements that truncate them once */
+/**
+ * Makes a command append to the files that it would overwrite for each batch.
+ * @returns statements that truncate them once
+ */
 function appendOnly(writer: CommandNode): StatementNode[] {
   if (writer.type === 'FunctionDef') return [];
   const truncations: StatementNode[] = [];

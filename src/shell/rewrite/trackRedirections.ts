@@ -72,7 +72,10 @@ export function hasPipedInput(streamFlags: string): boolean {
   return /[if]/.test(streamFlags);
 }
 
-/** Standard input as bytes. @param streamFlags the command's stream letters; the last one about stdin counts */
+/**
+ * Standard input as bytes.
+ * @param streamFlags the command's stream letters; the last one about stdin counts
+ */
 export function stdinBytes(stdin: unknown, streamFlags: string): Bytes {
   const given = String(stdin);
   return streamFlags.lastIndexOf('f') > streamFlags.lastIndexOf('i') ? given : unescapeBytes(given);

@@ -36,7 +36,10 @@ export class Jobs {
   /** Signals that stopped jobs will handle when they resume, by pid. */
   readonly #pending = new Map<number, string>();
 
-  /** @param begin starts the program, and calls `exited` once @param notify prints a notification */
+  /**
+   * @param begin starts the program, and calls `exited` once
+   * @param notify prints a notification
+   */
   start(
     text: string,
     shell: string,

@@ -3,7 +3,11 @@ import type { ExecResult } from 'just-bash/browser';
 import type { Hint, ProgramIo } from '../../console/index.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
 
-/** Writes the streams that go to the terminal. @param streams the command's stream letters @returns the rest, for the script */
+/**
+ * Writes the streams that go to the terminal.
+ * @param streams the command's stream letters
+ * @returns the rest, for the script
+ */
 export function showResult(io: ProgramIo, result: ExecResult, streams: string, hint: Hint | undefined): ExecResult {
   const { stderr, exitCode, internalStdinConsumed } = result;
   const isBytes = result.stdoutKind === 'bytes' || (result.stdoutKind === undefined && result.stdoutEncoding === 'binary');

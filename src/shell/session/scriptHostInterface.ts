@@ -19,9 +19,15 @@ export interface ShellHost {
   variables(): Record<string, string>;
   /** The source text of the script's functions, by name. */
   sources(): ReadonlyMap<string, string>;
-  /** Makes a program the foreground program, which gets input and Ctrl-C. @returns a function that detaches it */
+  /**
+   * Makes a program the foreground program, which gets input and Ctrl-C.
+   * @returns a function that detaches it
+   */
   attachForeground(program: RunningProgram): () => void;
-  /** Waits without a foreground program; Ctrl-C ends the script. @param getWaiting returns undefined once the wait is over */
+  /**
+   * Waits without a foreground program; Ctrl-C ends the script.
+   * @param getWaiting returns undefined once the wait is over
+   */
   waitFor(until: Promise<unknown>, getWaiting: () => Waiting | undefined, cancel?: () => void): Promise<void>;
   /** Sleeps in virtual time, µs. */
   sleep(duration: number): Promise<void>;

@@ -45,7 +45,10 @@ export class Files extends InMemoryFs {
     return this.getAllPaths().filter((path) => !SYSTEM_PATH.test(path) && !FOLDERS.includes(path));
   }
 
-  /** Sizes the devices for a script. @param largest its largest `head -c`; a filter may drop most random bytes before that */
+  /**
+   * Sizes the devices for a script.
+   * @param largest its largest `head -c`; a filter may drop most random bytes before that
+   */
   sizeDevices(largest: number): void {
     this.deviceSize = Math.min(Math.max(this.deviceSize, DEVICE_SIZE, largest * 5), MAX_COPY_SIZE);
   }
@@ -170,7 +173,10 @@ export async function readBytes(files: IFileSystem, folder: string, path: string
   }
 }
 
-/** Writes a transformed copy of a text file. @returns the copy's path, or the given path if the file does not exist */
+/**
+ * Writes a transformed copy of a text file.
+ * @returns the copy's path, or the given path if the file does not exist
+ */
 export async function copyText(
   files: IFileSystem,
   folder: string,

@@ -120,7 +120,11 @@ function daysTo({ weekday }: ParsedDate, start: Date): number {
   return ahead + 7 * (count > 0 && ahead > 0 ? count - 1 : count);
 }
 
-/** Gives just-bash's `date` an explicit time, in whole seconds. @param now µs since 1970 @param zone `$TZ` */
+/**
+ * Gives just-bash's `date` an explicit time, in whole seconds.
+ * @param now µs since 1970
+ * @param zone `$TZ`
+ */
 export function adaptDate(args: readonly string[], now: number, zone: string | undefined): string[] {
   const flags: string[] = [];
   let format: string | undefined;

@@ -13,7 +13,11 @@ const OPTIONS =
   'l,files-with-matches L,files-without-match n,line-number h,no-filename o,only-matching q,quiet,silent r,R,recursive line-buffered ' +
   'm,max-count= A,after-context= B,before-context= C,context= e,regexp= f,file= include= exclude= exclude-dir=';
 
-/** @param name grep, egrep or fgrep @param run just-bash's utility of that name @param read a file's text */
+/**
+ * @param name grep, egrep or fgrep
+ * @param run just-bash's utility of that name
+ * @param read a file's text
+ */
 export async function runGrep(name: string, args: readonly string[], run: RunOriginal, read: ReadText): Promise<ExecResult> {
   if (args[0] === '--help') return await run([...args]);
   const parsed = parseOptions(name, OPTIONS, args);
@@ -67,7 +71,10 @@ function syntaxOf(name: string, hasOption: (letter: string) => boolean): Syntax 
   return name === 'egrep' || hasOption('E') ? 'extended' : 'basic';
 }
 
-/** The non-empty matches. @param isLongest POSIX takes the longest alternative where JavaScript takes the first */
+/**
+ * The non-empty matches.
+ * @param isLongest POSIX takes the longest alternative where JavaScript takes the first
+ */
 function matchesIn(line: string, source: string, flags: string, isLongest: boolean): string[] {
   const matches: string[] = [];
   const search = compile(source, `${flags}g`);

@@ -1,6 +1,9 @@
 /** Converts just-bash's unified diff to the normal format of `diff A B`. */
 
-/** @param unified with any context @returns commands as `2,3c2`, with the lines that differ */
+/**
+ * @param unified with any context
+ * @returns commands as `2,3c2`, with the lines that differ
+ */
 export function toNormalDiff(unified: string): string {
   let left = 0;
   let right = 0;

@@ -75,8 +75,8 @@ const OPTION_ARITY: Readonly<Record<string, number>> = {
 };
 
 /**
- * @param named an option followed by a program @param joined an option with one attached; otherwise the first operand is the
- * program
+ * @param named an option followed by a program
+ * @param joined an option with one attached; otherwise the first operand is the program
  */
 function adaptPrograms(
   args: readonly string[],

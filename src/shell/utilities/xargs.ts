@@ -147,7 +147,10 @@ function chunks<T>(all: readonly T[], size: number): T[][] {
   return groups;
 }
 
-/** @param read reads a file, or stdin @param run runs a command */
+/**
+ * @param read reads a file, or stdin
+ * @param run runs a command
+ */
 export async function runXargs(
   args: readonly string[],
   read: (path: string | undefined) => Promise<string | undefined>,

@@ -37,7 +37,10 @@ export function messageFaultRef(effect: string, flight: number, at: SimTime): Ev
   return { id: `${effect}:${flight}`, at };
 }
 
-/** An event at a member. @param detail tells apart events of one kind in one instant: an index, a peer or a call */
+/**
+ * An event at a member.
+ * @param detail tells apart events of one kind in one instant: an index, a peer or a call
+ */
 export function memberRef(kind: string, member: number, at: SimTime, detail?: number | string): EventRef {
   return { id: detail === undefined ? `${kind}:n${member}:${at}` : `${kind}:n${member}:${at}:${detail}`, at };
 }

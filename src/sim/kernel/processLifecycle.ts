@@ -59,7 +59,10 @@ export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
   };
 }
 
-/** Ends a process, losing its memory, its unsynced writes and its client connections. @param lines its last log lines */
+/**
+ * Ends a process, losing its memory, its unsynced writes and its client connections.
+ * @param lines its last log lines
+ */
 export function killProcess(kernel: Kernel, member: KernelMember, time: SimTime, lines: readonly HostLine[] = []): void {
   unpause(member, time);
   member.isUp = false;

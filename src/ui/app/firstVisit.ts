@@ -2,7 +2,10 @@
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { readUrlParams } from './urlParams.ts';
 
-/** Only on the first visit, and not if the URL says what to show. @param earlierVisits not counting this one */
+/**
+ * Only on the first visit, and not if the URL says what to show.
+ * @param earlierVisits not counting this one
+ */
 export function showsWelcome({ search, hash }: Pick<Location, 'search' | 'hash'>, earlierVisits: number): boolean {
   const { embed, preset, contentLink } = readUrlParams(search);
   return (

@@ -58,7 +58,10 @@ export function mount(
   return { app, root, rendered };
 }
 
-/** Settings persisted in localStorage; the language defaults to the browser's. @param embed overrides them without saving */
+/**
+ * Settings persisted in localStorage; the language defaults to the browser's.
+ * @param embed overrides them without saving
+ */
 export function browserSettings(embed?: EmbedOptions): SettingsStore {
   const storage = WEB_STORAGE.settings;
   const language = browserLanguage();

@@ -43,7 +43,10 @@ async function openDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   return (await Promise.all([opening, chunks]))[0];
 }
 
-/** Never rejects: if storage is unavailable, the page starts without a stored run. @param previousName this tab's previous name */
+/**
+ * Never rejects: if storage is unavailable, the page starts without a stored run.
+ * @param previousName this tab's previous name
+ */
 export async function restoreTab(previousName: string | undefined): Promise<RestoredTab> {
   try {
     const db = await openDb(() => acquireTabName(previousName));

@@ -13,11 +13,16 @@ import { initialRunSource } from './initialRunSource.ts';
 import { CONTENT_PARAMS, type UrlLink } from './urlParams.ts';
 
 /**
- * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
+ * Mounts the page with its first run.
+ * @param begin mounts the page around a run
+ * @param start starts the fallback, a fresh cluster
  */
 type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
 
-/** @param resumes whether the page continues its tab's stored run @returns undefined: start a fresh cluster at once */
+/**
+ * @param resumes whether the page continues its tab's stored run
+ * @returns undefined: start a fresh cluster at once
+ */
 export function loadInitialRun(location: Location, resumes: boolean): Promise<StartPage> | undefined {
   const source = initialRunSource(location, resumes);
   if (source === undefined) return undefined;
@@ -53,7 +58,10 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
   );
 }
 
-/** Starts autosave on a page that does not continue its tab's stored run. @param isNewTab offers the run of a closed tab */
+/**
+ * Starts autosave on a page that does not continue its tab's stored run.
+ * @param isNewTab offers the run of a closed tab
+ */
 export function enableAutosave(app: AppServices, isNewTab: boolean): Promise<void> {
   return import('./restoreTab.ts').then(
     ({ autosaveNewRun }) => autosaveNewRun(app, isNewTab),

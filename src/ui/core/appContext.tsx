@@ -62,7 +62,10 @@ export interface AppServices {
   readonly media: (query: string) => MediaQueryList;
 }
 
-/** Creates and wires the stores of one page around its first run. @param isEmbedded it has no panels or tabs */
+/**
+ * Creates and wires the stores of one page around its first run.
+ * @param isEmbedded it has no panels or tabs
+ */
 export function createAppServices(
   root: HTMLElement,
   settings: SettingsStore,

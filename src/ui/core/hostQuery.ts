@@ -3,7 +3,10 @@
 const OWN = /^(unsafe|seed|quota|preset|embed|theme|language|notes|live|lesson|drill|scene|lab|logs|practice|file)(=|$)/;
 const TRACKING = /^(utm_\w+|fbclid|gclid)=/;
 
-/** The parameters are not decoded, because a signature may cover their spelling. @param search `location.search` */
+/**
+ * The parameters are not decoded, because a signature may cover their spelling.
+ * @param search `location.search`
+ */
 export function hostParamsOf(search: string): readonly string[] {
   return search
     .slice(1)

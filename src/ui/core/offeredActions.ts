@@ -38,7 +38,10 @@ const KINDS: Readonly<Record<string, readonly ActionKind[]>> = {
   faults: ['workload', 'messages', 'disk', 'clock', 'clients'],
 };
 
-/** @param id e.g. `stop`, or `cut-1-2` for a kind of `cut` @param actions undefined: all */
+/**
+ * @param id e.g. `stop`, or `cut-1-2` for a kind of `cut`
+ * @param actions undefined: all
+ */
 export function isOffered(id: string, actions: ChallengeActions | undefined): boolean {
   // A move to the other side cuts some links and heals others.
   if (id === 'move') return isOffered('cut', actions) && isOffered('heal', actions);

@@ -13,7 +13,10 @@ import { openMystery } from './lab/mystery/openMystery.ts';
 import { openLesson } from './lessons/openLesson.ts';
 import { followFirstKey } from './lessons/player/followFirstKey.ts';
 
-/** @param requestedId an id in lower case @returns false if there is no such content */
+/**
+ * @param requestedId an id in lower case
+ * @returns false if there is no such content
+ */
 type Open = (app: AppServices, requestedId: string, signal: AbortSignal) => Promise<boolean>;
 
 const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {

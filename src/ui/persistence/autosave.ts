@@ -18,7 +18,10 @@ const MAX_REPLAYED_ROWS = 20_000;
 /** After a checkpoint, wait this many times as long as it took. */
 const COOLDOWN_FACTOR = 10;
 
-/** Starts autosave. A failed write is retried with backoff. @param isRestored the run was read from the database */
+/**
+ * Starts autosave. A failed write is retried with backoff.
+ * @param isRestored the run was read from the database
+ */
 export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];

@@ -102,7 +102,10 @@ export async function readSummaries(): Promise<readonly RecentRun[]> {
   return [...(await readPrefix(SUMMARY_PREFIX)).values()].filter((record) => 'kind' in record);
 }
 
-/** @param serialized undefined deletes it @param isTemporary {@link deleteOrphans} may delete it */
+/**
+ * @param serialized undefined deletes it
+ * @param isTemporary {@link deleteOrphans} may delete it
+ */
 export function writeTree(key: string, serialized: SerializedTree | undefined, isTemporary = false): void {
   writes().write(key, serialized && { tree: serialized.tree, left: serialized.left, ...(isTemporary && { savedAt: Date.now() }) });
 }

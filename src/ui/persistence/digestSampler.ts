@@ -17,7 +17,10 @@ export function isOtherEngine({ engine }: StoredDigests): boolean {
   return engine !== ENGINE_ID;
 }
 
-/** @param onSampled gets the new digests @returns a function that samples a run if it has changed and the cooldown is over */
+/**
+ * @param onSampled gets the new digests
+ * @returns a function that samples a run if it has changed and the cooldown is over
+ */
 export function createDigestSampler(onSampled: (run: Run, stored: StoredDigests) => void): (run: Run) => void {
   let seen: readonly unknown[] = [];
   let cooldownUntil = performance.now() + SAMPLE_INTERVAL_MS;

@@ -19,7 +19,10 @@ export interface SavedRunDb {
   /** The newest first. */
   list(): Promise<readonly SavedRunSummary[]>;
   file(id: number): Promise<Bytes | undefined>;
-  /** Writes both atomically. @param summary with the `id` of a deleted run to restore it, or without one for a new run */
+  /**
+   * Writes both atomically.
+   * @param summary with the `id` of a deleted run to restore it, or without one for a new run
+   */
   put(summary: Omit<SavedRunSummary, 'id'> & { readonly id?: number }, file: Bytes): Promise<SavedRunSummary>;
   /** Updates a summary, unless another tab has deleted the run. */
   change(summary: SavedRunSummary): Promise<void>;

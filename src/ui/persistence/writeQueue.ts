@@ -15,7 +15,10 @@ export interface WriteQueue<T> {
   write(key: string, value: T | undefined): void;
 }
 
-/** @param commit writes all of a batch or nothing @param onSettled gets the number of consecutive failures after each attempt */
+/**
+ * @param commit writes all of a batch or nothing
+ * @param onSettled gets the number of consecutive failures after each attempt
+ */
 export function createWriteQueue<T>(
   commit: (batch: WriteBatch<T>) => Promise<void>,
   onSettled: (failureCount: number) => void,

@@ -45,7 +45,10 @@ export async function importRunFile(app: AppServices, file: File, signal: AbortS
   }
 }
 
-/** @param name the file's name; '' for a link @returns the new current run; undefined if `read` is an error */
+/**
+ * @param name the file's name; '' for a link
+ * @returns the new current run; undefined if `read` is an error
+ */
 export function importRun(app: AppServices, name: string, read: Result<ReadRun, RunReadError>): Run | undefined {
   if (read.ok) return openSaved(app, read.value.run, {}, read.value.ignored);
   app.overlay.getState().open('openError', { name, error: read.error });

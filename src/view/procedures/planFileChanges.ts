@@ -28,7 +28,10 @@ export function wipedBy(frame: Frame, files: FileTree, changes: FileChanges): Re
   return partial.length > 0 ? fail(procedureHint('partialChange', partial)) : ok(wiped);
 }
 
-/** Hints about the data directories that have been restored, copied or moved. @param files with the changes applied */
+/**
+ * Hints about the data directories that have been restored, copied or moved.
+ * @param files with the changes applied
+ */
 export function hintsOnNewDirectories(frame: Frame, files: FileTree, changes: FileChanges): readonly ProcedureHint[] {
   const paths = dataDirectoriesIn(changes.keys());
   // Changes do not name their source, so an empty `db` or `*.db` is taken for a copy of a member's database.

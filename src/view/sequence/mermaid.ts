@@ -27,7 +27,10 @@ const RESPONSES: readonly FlightKind[] = [
   'readIndexAnswer',
 ];
 
-/** @param ids of the events to write @param until later losses are left out */
+/**
+ * @param ids of the events to write
+ * @param until later losses are left out
+ */
 export function mermaidText(index: SequenceIndex, ids: readonly number[], labels: MermaidLabels, until: number): string {
   return `${[...mermaidLines(index, ids, labels, until)].join('\n')}\n`;
 }

@@ -86,7 +86,10 @@ export function faultBandsIn(index: SequenceIndex, range: TimeRange): FaultBand[
   return index.faults.bands.filter(({ from, to }) => from <= range.to && to >= range.from);
 }
 
-/** @param id 0 … `index.count` - 1 @param until a later loss is left out, virtual µs */
+/**
+ * @param id 0 … `index.count` - 1
+ * @param until a later loss is left out, virtual µs
+ */
 export function sequenceEventAt(index: SequenceIndex, id: number, until = Number.POSITIVE_INFINITY): SequenceEvent {
   const row = rowOf(index, id);
   const kind = SEQUENCE_KINDS[index.columns.kind[id] ?? 0] ?? 'peer';

@@ -67,7 +67,10 @@ export function defaultScenario(seed: number): Scenario {
   return { ...freshScenario(DEFAULT_RUN.members, seed), boot: 'etcd', quotaBytes: 0 };
 }
 
-/** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
+/**
+ * @param members 1 … 9
+ * @param quotaBytes of each member's store; 0 = etcd's default
+ */
 export function freshRunSetup(members: number, seed: number, quotaBytes = 0, kind: KindFields = PRESET_FIELDS.etcd): RunSetup {
   return exampleRunSetup({ ...freshScenario(members, seed), ...kind, quotaBytes });
 }

@@ -17,7 +17,10 @@ interface PendingWork {
 declare global {
   interface Window {
     work: PendingWork;
-    /** Advances the clock by one frame of 100 ms, and waits until the page is idle. @param isAborted ends the wait early */
+    /**
+     * Advances the clock by one frame of 100 ms, and waits until the page is idle.
+     * @param isAborted ends the wait early
+     */
     tick(isAborted: () => boolean): Promise<void>;
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findWideComments, readabilityError } from '../../../scripts/checks/readability.ts';
+import { findSeveralTags, findWideComments, readabilityError } from '../../../scripts/checks/readability.ts';
 import { parse, walk } from '../../../scripts/checks/syntaxTree.ts';
 
 function errorsIn(text: string): readonly string[] {
@@ -44,4 +44,13 @@ test.each([
   ['slashes in a string', 'a.ts', `// Short.\n${widen("' // ")}';`, []],
 ])('measures %s', (_name, file, text, lines) => {
   expect(findWideComments(file, text).map(({ line }) => line)).toEqual(lines);
+});
+
+test.each([
+  ['/** @param a first @param b second */', [1]],
+  ['/**\n * Adds. @param a first @returns the sum\n */', [2]],
+  ['/**\n * @param a first\n * @param b second\n */', []],
+  ['/** @param a like {@link b} */', []],
+])('finds the lines with several tags in %j', (text, lines) => {
+  expect(findSeveralTags('a.ts', text).map(({ line }) => line)).toEqual(lines);
 });

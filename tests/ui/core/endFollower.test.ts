@@ -49,7 +49,10 @@ async function createList(options: Partial<FollowOptions> = {}) {
     row.getBoundingClientRect = () => new DOMRect(0, offset() - top, 0, ROW_PX);
   }
 
-  /** In one frame, the user scrolls, and rows are added, dropped at the start or cut at the end. @returns the first visible row */
+  /**
+   * In one frame, the user scrolls, and rows are added, dropped at the start or cut at the end.
+   * @returns the first visible row
+   */
   async function frame({ scroll = 0, add = 0, drop = 0, cut = 0 } = {}): Promise<number> {
     box.scrollTop += scroll * ROW_PX;
     if (scroll !== 0) for (const type of ['touchmove', 'scroll']) box.dispatchEvent(new Event(type));

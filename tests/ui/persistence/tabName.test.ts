@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { lock } from '../../../src/ui/persistence/tabName.ts';
 
-/** @param isFree the lock is free at once @param isGrantedInTime a request that waits is granted before its timeout */
+/**
+ * @param isFree the lock is free at once
+ * @param isGrantedInTime a request that waits is granted before its timeout
+ */
 function fakeLocks(isFree: boolean, isGrantedInTime: boolean): Pick<LockManager, 'request'> {
   async function request(name: string, { ifAvailable }: LockOptions, onGranted: (granted: Lock | null) => unknown) {
     if (ifAvailable !== true && !isGrantedInTime) throw new DOMException('timed out', 'TimeoutError');

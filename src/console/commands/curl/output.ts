@@ -12,7 +12,10 @@ export function writeOut(format: Bytes, status: number, received: number): Bytes
     .replace(/%%/g, '%');
 }
 
-/** Formats the status line and headers, with Date before the length as Go sends it. @param wallTime ms since 1970 */
+/**
+ * Formats the status line and headers, with Date before the length as Go sends it.
+ * @param wallTime ms since 1970
+ */
 export function printHead(head: HttpHead, wallTime: number | undefined): Bytes {
   const lines = [`HTTP/1.1 ${head.status} ${reasonOf(head.status)}`];
   for (const [name, value] of head.headers) {

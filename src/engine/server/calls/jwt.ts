@@ -33,7 +33,10 @@ export function signJwt(provider: JwtProvider, { user, revision }: AuthInfo, wal
   return `${text}.${toBase64Url(signatureOf(provider, text))}`;
 }
 
-/** Verifies a token and returns its user and the auth revision at which it was issued. @param wallTime µs since 1970 */
+/**
+ * Verifies a token and returns its user and the auth revision at which it was issued.
+ * @param wallTime µs since 1970
+ */
 export function verifyJwt(provider: JwtProvider, token: Bytes, wallTime: number): Result<AuthInfo, JwtError> {
   const claims = verify(provider, token, wallTime);
   if (!claims.ok) return fail({ message: 'failed to parse a JWT token', error: claims.error });
@@ -94,7 +97,10 @@ function signatureOf({ method, key }: JwtProvider, text: Bytes): Bytes {
 
 type SegmentError = { readonly step: 'base64' | 'JSON'; readonly reason: string };
 
-/** Decodes a segment as a JSON object. As in Go, `null` is an empty object. @param type the Go type named in error messages */
+/**
+ * Decodes a segment as a JSON object. As in Go, `null` is an empty object.
+ * @param type the Go type named in error messages
+ */
 function readObject(segment: Bytes, type: string): Result<Claims, SegmentError> {
   const bytes = decodeSegment(segment);
   if (!bytes.ok) return fail({ step: 'base64', reason: bytes.error });

@@ -212,7 +212,10 @@ function takeCheckpoints(member: Member): void {
     lessor.checkpointing = beginInternalWrite(member, { type: 'leaseCheckpoint', checkpoints }, ANONYMOUS);
 }
 
-/** Clears the checkpoint of a lease that is being renewed, so that the next leader uses the full TTL. @returns the request id */
+/**
+ * Clears the checkpoint of a lease that is being renewed, so that the next leader uses the full TTL.
+ * @returns the request id
+ */
 export function clearCheckpoint(member: Member, id: Id64): Id64 | undefined {
   return beginInternalWrite(member, { type: 'leaseCheckpoint', checkpoints: [{ id, remainingTtl: 0 }] }, ANONYMOUS);
 }

@@ -14,7 +14,10 @@ import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { makeTokenPrefix } from './tokens.ts';
 import { beginWrite } from './writes.ts';
 
-/** Hashes a password with bcrypt. The hash is computed once and replicated in the entry. @param password at most 72 bytes */
+/**
+ * Hashes a password with bcrypt. The hash is computed once and replicated in the entry.
+ * @param password at most 72 bytes
+ */
 export function hashPassword(member: Member, password: Bytes): Bytes {
   assert(password.length <= BCRYPT_MAX_PASSWORD, 'a password that is too long has been refused', { length: password.length });
   return bcryptHash(password, member.config.options?.bcryptCost ?? BCRYPT_MIN_COST, saltOf(member));

@@ -72,7 +72,10 @@ export function drainWatches(member: Member): void {
   }
 }
 
-/** Splits a response into fragments that each fit into one message. etcd: sendFragments. @param maxBytes the message size limit */
+/**
+ * Splits a response into fragments that each fit into one message. etcd: sendFragments.
+ * @param maxBytes the message size limit
+ */
 function fragments(whole: WatchResponse, maxBytes: number): readonly WatchResponse[] {
   if (whole.events.length < 2 || responseSize(whole) < maxBytes) return [whole];
   const emptySize = responseSize({ ...whole, fragment: true, events: [] });

@@ -23,7 +23,10 @@ export function beginShutdown(member: Member): void {
   member.changes.shutdown = { step: 'drain', startedAt: member.now };
 }
 
-/** Takes the steps that are due. Call it after every input. @param isTick etcd polls for the new leader once per tick */
+/**
+ * Takes the steps that are due. Call it after every input.
+ * @param isTick etcd polls for the new leader once per tick
+ */
 export function continueShutdown(member: Member, isTick: boolean): void {
   const { changes, calls, disk, now } = member;
   if (changes.shutdown?.step === 'drain') {

@@ -16,7 +16,10 @@ export interface AnnotatedField {
   readonly value: string | undefined;
 }
 
-/** The prefixes and payloads of the result add up to `bytes`. @param bytes the output of this project's encoder */
+/**
+ * The prefixes and payloads of the result add up to `bytes`.
+ * @param bytes the output of this project's encoder
+ */
 export function annotateFields(message: ProtoMessage, bytes: Bytes, depth = 0): AnnotatedField[] {
   return readFields(bytes).flatMap((read): AnnotatedField[] => {
     const field = message.byNumber.get(read.field);

@@ -88,7 +88,11 @@ export type OneofVariants<T extends { readonly type: string }> = {
   readonly [P in T['type']]?: Extract<T, { readonly type: P }> | undefined;
 };
 
-/** A message that consists of one oneof. @param oneof its full name @param none the value when no field is set */
+/**
+ * A message that consists of one oneof.
+ * @param oneof its full name
+ * @param none the value when no field is set
+ */
 export function choice<T extends { readonly type: string }, None = never>(
   oneof: string,
   types: FieldsOf<OneofVariants<T>>,
@@ -129,7 +133,10 @@ export function sparse<T>(name: string, descriptor: ProtoMessage<T>): ProtoField
   return { ...one(name, descriptor), isSparse: true };
 }
 
-/** An optional message field. @param descriptor a descriptor, or a function that returns one for forward references */
+/**
+ * An optional message field.
+ * @param descriptor a descriptor, or a function that returns one for forward references
+ */
 export function maybe<T>(name: string, descriptor: ProtoMessage<T> | (() => ProtoMessage<T>)): ProtoField<T | undefined> {
   return { name, kind: 'message', message: typeof descriptor === 'function' ? descriptor : () => descriptor, zero: undefined };
 }

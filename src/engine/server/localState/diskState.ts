@@ -44,7 +44,10 @@ export interface SentSnapshot {
   readonly releaseAt: number | undefined;
 }
 
-/** @param position the position after the last record on disk @param snapshotIndex the index of the snapshot on disk */
+/**
+ * @param position the position after the last record on disk
+ * @param snapshotIndex the index of the snapshot on disk
+ */
 export function createDisk(position: number, snapshotIndex: LogIndex): DiskProgress {
   return {
     position,

@@ -121,7 +121,11 @@ export function logUnhealthyPeer(
   ]);
 }
 
-/** Logs that this member's wall clock is ahead of a peer's. @param drift µs @param roundTrip µs */
+/**
+ * Logs that this member's wall clock is ahead of a peer's.
+ * @param drift µs
+ * @param roundTrip µs
+ */
 export function logClockDrift(
   member: Member,
   peer: MemberInfo,

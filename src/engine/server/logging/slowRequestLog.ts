@@ -84,7 +84,10 @@ export function logSlowWrite(member: Member, { request, startedAt }: PendingWrit
   } else if (request.type === 'compaction') logSlowCompaction(member, request.revision, startedAt, member.now, response);
 }
 
-/** Logs a trace for a slow client compaction that was applied and, if physical, has finished. @param appliedAt virtual µs */
+/**
+ * Logs a trace for a slow client compaction that was applied and, if physical, has finished.
+ * @param appliedAt virtual µs
+ */
 export function logSlowCompaction(
   member: Member,
   revision: number,

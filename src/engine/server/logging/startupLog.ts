@@ -34,7 +34,10 @@ export interface ForcedStart {
   readonly discarded: number;
 }
 
-/** Logs the steps before Raft starts. Call it before emitting Raft's lines. @param isFirst the disk is empty */
+/**
+ * Logs the steps before Raft starts. Call it before emitting Raft's lines.
+ * @param isFirst the disk is empty
+ */
 export function logStartupBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean, forced?: ForcedStart): void {
   const { config } = member;
   const { clientUrls } = config.attributes;

@@ -46,7 +46,10 @@ export function usedSize({ pages, free }: DatabaseFile): number {
   return PAGE_SIZE * free.reduce((rest, run) => rest - run, pages);
 }
 
-/** The layout of a file written in one transaction. @param sizes the stored size of each pair in bytes, in order */
+/**
+ * The layout of a file written in one transaction.
+ * @param sizes the stored size of each pair in bytes, in order
+ */
 export function createDatabaseFile(sizes: readonly number[]): DatabaseFile {
   return addPairs(EMPTY_FILE, sizes);
 }
@@ -69,7 +72,10 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
   return { pages, free, pending: isInPlace ? [] : [before], leaf: leaves.at(-1) ?? [], hasBranch };
 }
 
-/** The layout after a compaction. Freed pages are treated as one contiguous run. @param sizes the sizes of the remaining pairs */
+/**
+ * The layout after a compaction. Freed pages are treated as one contiguous run.
+ * @param sizes the sizes of the remaining pairs
+ */
 export function compactDatabaseFile(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
   const defragmented = createDatabaseFile(sizes);
   if (file.pages <= defragmented.pages) return defragmented;

@@ -16,7 +16,10 @@ export function validateDowngradeRequest({ action, version }: DowngradeRequest):
   return action === 'cancel' || VERSION.test(version) ? undefined : 'downgradeVersionFormat';
 }
 
-/** Returns the target version if the cluster can downgrade to it. @param version the user's input, in a valid format */
+/**
+ * Returns the target version if the cluster can downgrade to it.
+ * @param version the user's input, in a valid format
+ */
 export function downgradeTarget({ membership, downgrade }: StateMachine, version: string): Result<string, ApiErrorCode> {
   const match = VERSION.exec(version);
   assert(match !== null, 'a version has the form of one', { version });

@@ -41,7 +41,10 @@ export function votersOf(membership: Membership): readonly MemberInfo[] {
   return membership.members.filter((member) => !member.isLearner);
 }
 
-/** The id that `member add` gives: SHA-1 over the sorted peer URLs, no name, and the time. @param unixSeconds wall time */
+/**
+ * The id that `member add` gives: SHA-1 over the sorted peer URLs, no name, and the time.
+ * @param unixSeconds wall time
+ */
 export function addedMemberId(peerUrls: readonly string[], unixSeconds: number): Id64 {
   return firstEightBytes(sha1(utf8Encode([...peerUrls].sort(byText).join('') + String(unixSeconds))));
 }

@@ -23,7 +23,10 @@ export function healthNeedsRead(member: Member, request: HealthRequest): boolean
   return checksOf(request).includes('linearizable_read');
 }
 
-/** Sends the health response. @param failure the error of the linearizable read, if one was made and failed */
+/**
+ * Sends the health response.
+ * @param failure the error of the linearizable read, if one was made and failed
+ */
 export function answerHealth(member: Member, call: CallId, request: HealthRequest, failure: ApiErrorCode | undefined): void {
   const { isHealthy, reason } =
     request.page === 'health' ? evaluateHealth(member, request, failure) : evaluateChecks(member, request.page, request, failure);
@@ -56,7 +59,10 @@ function evaluateHealth(member: Member, request: HealthRequest, failure: ApiErro
   return { isHealthy: false, reason };
 }
 
-/** Returns the `/health` failure that is known without a read: an alarm or no leader. @param shouldLog also log the findings */
+/**
+ * Returns the `/health` failure that is known without a read: an alarm or no leader.
+ * @param shouldLog also log the findings
+ */
 function failureBeforeRead(member: Member, { excluded, serializable }: HealthRequest, shouldLog: boolean): string | undefined {
   for (const each of member.alarms) {
     const name = String(each.alarm).toUpperCase();

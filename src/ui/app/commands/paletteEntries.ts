@@ -218,7 +218,10 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
   };
 }
 
-/** @param page the context in the page's language @param others the same in the other languages */
+/**
+ * @param page the context in the page's language
+ * @param others the same in the other languages
+ */
 export function paletteEntries(page: PageCommandContext, others: readonly PageCommandContext[]): readonly PaletteEntry[] {
   const shown = rowsOf(page);
   const translations = [shown, ...others.map(rowsOf)];

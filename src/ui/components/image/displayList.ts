@@ -86,7 +86,10 @@ const HEX = /^#([0-9a-f]{6})([0-9a-f]{2})?$/i;
 const SHORT_HEX = /^#([0-9a-f])([0-9a-f])([0-9a-f])$/i;
 const COLOUR_FUNCTION = /^(rgba?|color)\((.*)\)$/;
 
-/** Parses `#rgb`, `rgb(…)` or `color(srgb …)`. Undefined if the colour is invisible. @param opacity multiplies its alpha */
+/**
+ * Parses `#rgb`, `rgb(…)` or `color(srgb …)`. Undefined if the colour is invisible.
+ * @param opacity multiplies its alpha
+ */
 export function parseColour(css: string, opacity = 1): Colour | undefined {
   const long = css.replace(SHORT_HEX, '#$1$1$2$2$3$3');
   const hex = HEX.exec(long);

@@ -20,7 +20,10 @@ export interface ClusterRequests {
   putNext(): void;
   /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
   runCommand(line: string): void;
-  /** Sends a request without the console, to a member that can answer. @param onSent gets the run and the call's number in it */
+  /**
+   * Sends a request without the console, to a member that can answer.
+   * @param onSent gets the run and the call's number in it
+   */
   send(
     client: number,
     request: UnaryRequest,

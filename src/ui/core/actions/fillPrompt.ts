@@ -4,7 +4,10 @@ import { focusConsole, type PromptStores } from './focusConsole.ts';
 import { onNextPrompt } from './onNextPrompt.ts';
 import { isTxnSketch, openTxnForm } from './openTxnForm.ts';
 
-/** Call it from an event handler. @param client the session to use unless it is blocked; by default, the active one */
+/**
+ * Call it from an event handler.
+ * @param client the session to use unless it is blocked; by default, the active one
+ */
 export function fillPrompt(app: PromptStores, line: string, client?: number): void {
   const { pageState } = app;
   focusConsole(app);

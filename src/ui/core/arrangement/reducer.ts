@@ -93,7 +93,10 @@ export function followRequests(state: OpenedState, requests: readonly ViewReques
   };
 }
 
-/** A request may outlast a cluster, as a challenge does its attempts. @param isConsoleOpen as stored with the new run */
+/**
+ * A request may outlast a cluster, as a challenge does its attempts.
+ * @param isConsoleOpen as stored with the new run
+ */
 export function replaceCluster(state: OpenedState, isConsoleOpen: boolean | undefined): OpenedState {
   const lasting = (changes: Partial<Opened>) =>
     Object.fromEntries(Object.entries(changes).filter(([field]) => !(field in NEW_CLUSTER) && field !== 'isConsoleOpen'));

@@ -92,7 +92,10 @@ export function sessionToInterrupt({ sides, tabs, panes }: Consoles, client: num
   return isWaiting && panes.some(({ shown }) => shown === other.client) ? other.client : client;
 }
 
-/** Submits a line that the user has entered. @param showsBothSides if not, the write's own session stays in view */
+/**
+ * Submits a line that the user has entered.
+ * @param showsBothSides if not, the write's own session stays in view
+ */
 export function submitTyped(run: Run, store: ConsoleStore, client: number, text: string, showsBothSides = false): void {
   const { sides, tabs, postponed, submit, activate } = store.getState();
   const tabOf = (wanted: number | undefined) => store.getState().tabs.find((tab) => tab.client === wanted);

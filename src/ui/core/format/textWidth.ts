@@ -32,7 +32,10 @@ const RESERVE = 1.02;
 /** A key or a value can have any length, and no box holds more than this. */
 const MAX_LENGTH = 1_000;
 
-/** The width of a line in the unit of the font's size. @param face a weight of the UI font, or the monospaced font */
+/**
+ * The width of a line in the unit of the font's size.
+ * @param face a weight of the UI font, or the monospaced font
+ */
 export function textWidth(
   text: string,
   { fontSize, charWidth }: TextFont = EM,

@@ -4,7 +4,10 @@ import { type Language, loadMessages, type Messages } from '../../../i18n/index.
 import { applyLanguage } from '../theme/applyTheme.ts';
 import { useLazyValue } from './useLazyValue.ts';
 
-/** @param language undefined: not known yet @param initial shown until the first language has loaded */
+/**
+ * @param language undefined: not known yet
+ * @param initial shown until the first language has loaded
+ */
 export function useLoadedMessages(language: Language | undefined, initial: Messages): Messages {
   const loaded = useLazyValue<Language, Translation | undefined>(language, loadTranslation, undefined);
   // A change of `lang` lays out the whole page, as the new texts do, so both are in one commit, before any effect measures.

@@ -48,7 +48,10 @@ const SLOW_SPEED = 1 / 10;
 export interface FrameSource {
   request(callback: (nowMs: number) => void): number;
   cancel(handle: number): void;
-  /** Calls back after a delay without requesting frames. @param delayMs ms from the start of the current frame */
+  /**
+   * Calls back after a delay without requesting frames.
+   * @param delayMs ms from the start of the current frame
+   */
   sleep(callback: () => void, delayMs: number): number;
   cancelSleep(handle: number): void;
 }

@@ -19,9 +19,15 @@ export type PlaybackControl = 'back' | 'next' | 'forward' | 'play' | 'takeOver';
 export interface PromptHandle {
   /** Focuses the prompt, opening the console if needed. */
   focus(): void;
-  /** Activates an idle session without hiding a running watch. @returns the ordinal of the member that it connects to */
+  /**
+   * Activates an idle session without hiding a running watch.
+   * @returns the ordinal of the member that it connects to
+   */
   activateIdle(member?: number): number;
-  /** Runs a line in that idle session as if typed. @param onFailed gets the last line on stderr if it fails */
+  /**
+   * Runs a line in that idle session as if typed.
+   * @param onFailed gets the last line on stderr if it fails
+   */
   submit(line: string, onFailed?: (error: string) => void): void;
   /** Does `clear` in every console. Their programs run on. */
   clearAll(): void;

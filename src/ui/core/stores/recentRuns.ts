@@ -48,7 +48,8 @@ export interface RecentActions {
   /**
    * Restores the run of a history entry with its activity.
    *
-   * @param id its {@link RunInfo.id} @param onMissing called if it is not stored; by default, a toast says so
+   * @param id its {@link RunInfo.id}
+   * @param onMissing called if it is not stored; by default, a toast says so
    */
   revisit(id: string, signal: AbortSignal, onMissing?: () => Promise<void>): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */

@@ -46,7 +46,10 @@ export function applyWindowSize(root: HTMLElement, { scale, width, height, form 
   root.dataset.heightBelow = HEIGHT_BREAKPOINTS.filter((limit) => height < limit).join(' ');
 }
 
-/** Calls the listener whenever the result of `measureWindow` may have changed. @returns a function that ends this */
+/**
+ * Calls the listener whenever the result of `measureWindow` may have changed.
+ * @returns a function that ends this
+ */
 export function onWindowChange(listener: () => void): () => void {
   const subscription = new AbortController();
   const { signal } = subscription;

@@ -21,7 +21,10 @@ export interface SyncedPlayback {
 /** Caps the elapsed time per animation frame, in ms, so that playback does not jump after the tab was hidden. */
 const MAX_FRAME_MS = 100;
 
-/** @param end the time up to which both runs are recorded, in µs @param at the initial playhead */
+/**
+ * @param end the time up to which both runs are recorded, in µs
+ * @param at the initial playhead
+ */
 export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at: number): SyncedPlayback {
   const listeners = new Set<() => void>();
   let now = at;

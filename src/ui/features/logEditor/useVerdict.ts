@@ -6,7 +6,10 @@ import { createRequestClient, type RequestOutcome } from '../../../workers/index
 /** Keystrokes closer together than this start no search. */
 const DEBOUNCE_MS = 60;
 
-/** @param figure compared by identity @returns undefined until the outcome for this very figure has arrived */
+/**
+ * @param figure compared by identity
+ * @returns undefined until the outcome for this very figure has arrived
+ */
 export function useVerdict(figure: Figure | undefined): RequestOutcome<'figure'> | undefined {
   const [client] = useState(() => createRequestClient('figure'));
   const [latest, setLatest] = useState<{ readonly figure: Figure; readonly outcome: RequestOutcome<'figure'> }>();

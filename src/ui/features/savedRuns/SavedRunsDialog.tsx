@@ -86,7 +86,10 @@ function SaveForm({ library }: { readonly library: Saved }) {
   );
 }
 
-/** Captures files dropped anywhere while the dialog is open. @returns a ref to put on an element in the dialog */
+/**
+ * Captures files dropped anywhere while the dialog is open.
+ * @returns a ref to put on an element in the dialog
+ */
 function useDrop(onFiles: (files: readonly File[]) => Promise<void>) {
   const content = useRef<HTMLDivElement>(null);
   const newest = useRef(onFiles);

@@ -9,7 +9,10 @@ export const MAX_QR_LENGTH = 2953;
 
 type Format = Awaited<ReturnType<typeof loadRunFormat>>;
 
-/** @param linkTo turns an encoded run into a URL @returns undefined if the run is too large for a link */
+/**
+ * @param linkTo turns an encoded run into a URL
+ * @returns undefined if the run is too large for a link
+ */
 export function buildShareLink(
   { encodeRunLink }: Pick<Format, 'encodeRunLink'>,
   shared: SavedRun,

@@ -65,7 +65,10 @@ export async function enterStoredAssignment(app: AppServices, digest: string, si
   return assignment !== undefined;
 }
 
-/** @param hash the link that the page was opened with, if any @param homework the JSON in a homework file */
+/**
+ * @param hash the link that the page was opened with, if any
+ * @param homework the JSON in a homework file
+ */
 export async function resumeAssignment(
   app: AppServices,
   hash: string | undefined,

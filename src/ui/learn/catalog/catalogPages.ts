@@ -40,7 +40,10 @@ export interface CatalogContext {
   readonly progress: ProgressByLesson;
 }
 
-/** Opening a lesson of a path chooses that path; looking at it does not. @param path omitted: all lessons, by topic */
+/**
+ * Opening a lesson of a path chooses that path; looking at it does not.
+ * @param path omitted: all lessons, by topic
+ */
 export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage {
   const { app, messages, language, progress } = context;
   const texts = messages.catalog;

@@ -12,7 +12,11 @@ import type { PlayedLesson } from '../lessons/player/assignedLesson.ts';
 import { DEFAULT_MINUTES } from './classDuration.ts';
 import { classRecord, type StoredClass } from './storedClass.ts';
 
-/** A running class continues with the new content. @param lesson omitted: the run's notes @returns the class's channel name */
+/**
+ * A running class continues with the new content.
+ * @param lesson omitted: the run's notes
+ * @returns the class's channel name
+ */
 export function beginClass(app: AppServices, lesson?: string | PlayedLesson): string {
   const { overlay, pageState, settings } = app;
   // A closing editor may open its own lesson, so that has to happen first.

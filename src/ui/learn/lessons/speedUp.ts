@@ -15,7 +15,11 @@ const MIN_STEADY_SPEED = 1 / 100;
 
 export const MAX_STEP_WAIT_MS = SPEED_UP_AFTER_MS + CATCH_UP_MS;
 
-/** @param waited ms @param left virtual µs to the next step @returns virtual seconds per second; undefined: keep the speed */
+/**
+ * @param waited ms
+ * @param left virtual µs to the next step
+ * @returns virtual seconds per second; undefined: keep the speed
+ */
 export function catchUpSpeed(waited: number, left: number, hasHeartbeats: boolean): number | undefined {
   if (left <= 0) return undefined;
   if (!hasHeartbeats) return Math.max(MIN_STEADY_SPEED, left / 1_000 / STEADY_MS);

@@ -3,7 +3,10 @@ import type { KeyOperation } from '../../../practice/index.ts';
 
 const SPREADING_PASSES = 8;
 
-/** Ascending times, each inside its operation. @param horizon after every end; a timed-out put may take effect until then */
+/**
+ * Ascending times, each inside its operation.
+ * @param horizon after every end; a timed-out put may take effect until then
+ */
 export function linearizationPoints(order: readonly KeyOperation[], horizon: number): readonly number[] {
   const endOf = ({ end, isTimedOut }: KeyOperation) => (isTimedOut ? horizon : end);
   const points = order.map((_, i) => {

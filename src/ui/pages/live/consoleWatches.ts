@@ -10,7 +10,10 @@ export interface ConsoleWatch {
   readonly text: string;
 }
 
-/** @param open holds each watch until it ends or is cancelled @returns the target for the console to use */
+/**
+ * @param open holds each watch until it ends or is cancelled
+ * @returns the target for the console to use
+ */
 export function trackWatches(target: ConsoleTarget, open: StoreApi<readonly ConsoleWatch[]>): ConsoleTarget {
   let next = 1;
   return {

@@ -10,7 +10,10 @@ export interface LiveKeyHistory {
   readonly end: 'more' | 'created' | 'compacted' | { readonly errorText: string };
 }
 
-/** @param before the versions already fetched @param count the maximum number of versions to add */
+/**
+ * @param before the versions already fetched
+ * @param count the maximum number of versions to add
+ */
 export async function fetchKeyHistory(
   target: ConsoleTarget,
   endpoints: readonly string[],

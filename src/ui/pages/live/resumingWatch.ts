@@ -37,7 +37,10 @@ const MAX_ITEMS = 500;
 /** In µs. */
 const RECONNECT_DELAY = 1_000_000;
 
-/** @param clock returns ms since 1970 @returns a function that cancels the watch */
+/**
+ * @param clock returns ms since 1970
+ * @returns a function that cancels the watch
+ */
 export function startResumingWatch(
   target: ConsoleTarget,
   endpoints: readonly string[],

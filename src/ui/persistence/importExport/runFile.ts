@@ -4,7 +4,10 @@ import { loadRunFormat, type RunReadError, type SavedRun } from '../../../worker
 import { formatClock } from '../../core/format/formatTime.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 
-/** Rejects if the format's chunk fails to load. @returns the bytes, or the error that opening the file would give */
+/**
+ * Rejects if the format's chunk fails to load.
+ * @returns the bytes, or the error that opening the file would give
+ */
 export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {
   const { toRunFile } = await loadRunFormat();
   const base = thisCopy().schemaBaseUrl;

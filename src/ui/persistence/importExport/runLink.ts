@@ -1,6 +1,9 @@
 /** Builds and parses `#run=` links. */
 
-/** @param address from `encodeRunLink` @param unsafe the run's switches, which the link names only for its readers */
+/**
+ * @param address from `encodeRunLink`
+ * @param unsafe the run's switches, which the link names only for its readers
+ */
 export function runLinkUrl(pageUrl: string, address: string, unsafe: readonly string[] = []): string {
   const query = unsafe.length === 0 ? '' : `?unsafe=${unsafe.join(',')}`;
   return `${pageUrl}${query}#run=${address}`;

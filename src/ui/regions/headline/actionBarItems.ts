@@ -17,7 +17,10 @@ export type ActionBarItem =
   | { readonly type: 'stop'; readonly member: number; readonly name: string; readonly named: boolean }
   | { readonly type: 'cut' | 'split' | 'put' | 'startAll' | 'send' };
 
-/** Of several crashed members, the start button targets the most recent one. @param hasPendingWrite one waits for Play */
+/**
+ * Of several crashed members, the start button targets the most recent one.
+ * @param hasPendingWrite one waits for Play
+ */
 export function actionBarItems(frame: Frame, hasPendingWrite = false): readonly ActionBarItem[] {
   const count = presentOrdinals(frame).length;
   const items: ActionBarItem[] = [];

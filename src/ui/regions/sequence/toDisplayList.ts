@@ -14,7 +14,10 @@ const MARGIN = 12;
 /** Further clients share a row. */
 const MAX_CLIENT_ROWS = 4;
 
-/** @param fonts at `FONT_SIZE`, like `shown.measure` @param notice a warning line above the diagram; '' for none */
+/**
+ * @param fonts at `FONT_SIZE`, like `shown.measure`
+ * @param notice a warning line above the diagram; '' for none
+ */
 export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string, notice = ''): DisplayList {
   const clients = shown.exchange === undefined ? sequenceClients(shown.index) : clientsOf(shown.exchange);
   const rows = shown.members + Math.min(MAX_CLIENT_ROWS, clients.length);

@@ -3,7 +3,10 @@ import { describeAction } from '../../../view/index.ts';
 import type { JournalEntry } from '../../../workers/index.ts';
 import type { ActionSummary, BranchDifference } from '../../core/stores/branches.ts';
 
-/** @param from the fork time, virtual µs @returns undefined if neither branch has an action after it */
+/**
+ * @param from the fork time, virtual µs
+ * @returns undefined if neither branch has an action after it
+ */
 export function differenceOf(
   own: readonly JournalEntry[],
   other: readonly JournalEntry[],

@@ -118,7 +118,10 @@ export function createBranchManager(app: AppServices): BranchManager {
     });
   }
 
-  /** Pauses the current run and replays another in the background. @returns whether it became ready without being cancelled */
+  /**
+   * Pauses the current run and replays another in the background.
+   * @returns whether it became ready without being cancelled
+   */
   async function replay({ run: next, sessions }: OpenedRun): Promise<boolean> {
     const { run } = runs.getState();
     run.pause();

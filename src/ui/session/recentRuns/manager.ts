@@ -117,7 +117,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined, activity }, { tree, left: all });
   }
 
-  /** @param isRevisit the run keeps its id and its activity, whatever its kind @returns whether the run is now on the page */
+  /**
+   * @param isRevisit the run keeps its id and its activity, whatever its kind
+   * @returns whether the run is now on the page
+   */
   async function restore(
     choose: (all: readonly RecentRun[]) => RecentRun | undefined,
     signal: AbortSignal,

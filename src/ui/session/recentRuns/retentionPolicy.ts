@@ -9,7 +9,10 @@ export interface RunStatus extends RunInfo {
   readonly origin: RunOrigin;
 }
 
-/** Undefined: the replaced run need not be kept. @param isInterrupted the user opened it, and an activity replaces it */
+/**
+ * Undefined: the replaced run need not be kept.
+ * @param isInterrupted the user opened it, and an activity replaces it
+ */
 export function kindOf({ isEdited, origin }: RunStatus, isInterrupted = false): RecentKind | undefined {
   if (isEdited) return origin;
   return isInterrupted && origin === 'own' ? 'untouched' : undefined;

@@ -56,7 +56,10 @@ export function foldFault(fold: Fold, fault: Fault, time: number): void {
   viewOf(fault).fold?.(fold, fault, time);
 }
 
-/** The actions that reverse a fault; empty if it cannot be reversed. @param frame the frame before the fault */
+/**
+ * The actions that reverse a fault; empty if it cannot be reversed.
+ * @param frame the frame before the fault
+ */
 export function undoFault(fault: Fault, frame: Frame): readonly Fault[] {
   return viewOf(fault).undo(fault, frame);
 }

@@ -55,7 +55,10 @@ function useStepViews(): typeof COMPANION | ReturnType<typeof useLessonViews> {
   return useActivity(({ type }) => type === 'tutorial') ? COMPANION : lessonViews;
 }
 
-/** A challenge outside a lesson has a header of the same form. @param children buttons before the one that leaves the lesson */
+/**
+ * A challenge outside a lesson has a header of the same form.
+ * @param children buttons before the one that leaves the lesson
+ */
 export function LessonHeader({ children }: { readonly children?: ReactNode }) {
   const views = useStepViews();
   const hasChallenge = useHasChallenge();
@@ -125,7 +128,10 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
 
 const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined } as const;
 
-/** The task above the headline, without a toast. @param form omitted: for an exported image, without the quick actions */
+/**
+ * The task above the headline, without a toast.
+ * @param form omitted: for an exported image, without the quick actions
+ */
 export function PageText({ form, hasList = false }: { readonly form?: keyof typeof ACTIONS_FORMS; readonly hasList?: boolean }) {
   const { sentences, hasActions } = useHeadlineParts();
   const actionsForm = form && ACTIONS_FORMS[form];

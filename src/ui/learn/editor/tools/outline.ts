@@ -70,7 +70,11 @@ function freeKeys({ vocabulary, keys }: Block): readonly string[] {
   return vocabulary?.keys?.(keys).filter((key) => !keys.includes(key)) ?? [];
 }
 
-/** The column of the line that Enter starts. @param above ends with the text before the cursor @param rest the text after it */
+/**
+ * The column of the line that Enter starts.
+ * @param above ends with the text before the cursor
+ * @param rest the text after it
+ */
 export function columnAfterEnter(above: readonly string[], rest: string): number {
   const last = above.at(-1) ?? '';
   const { column, dash, key } = parseLine(last);

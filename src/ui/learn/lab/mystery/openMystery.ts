@@ -5,7 +5,10 @@ import { openSaved } from '../../../session/importRun.ts';
 import { followFirstKey } from '../../lessons/player/followFirstKey.ts';
 import { MYSTERIES } from './mysteries.ts';
 
-/** @param number from 1 @returns false if there is no such mystery */
+/**
+ * @param number from 1
+ * @returns false if there is no such mystery
+ */
 export async function openMystery(app: AppServices, number: number, signal: AbortSignal): Promise<boolean> {
   const name = MYSTERIES[number - 1];
   if (name === undefined) return false;

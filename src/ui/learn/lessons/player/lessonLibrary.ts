@@ -11,7 +11,10 @@ export interface LessonLibrary {
   setAssigned(lessons: readonly AssignedLesson[]): void;
   /** An assignment's lesson is unknown once that is no longer open. */
   has(id: string): boolean;
-  /** An id prefers the assignment's copy. Undefined: the lesson's chunk failed to load. @param source omitted: the first lesson */
+  /**
+   * An id prefers the assignment's copy. Undefined: the lesson's chunk failed to load.
+   * @param source omitted: the first lesson
+   */
   open(source?: string | PlayedLesson, step?: LessonStart['step']): Promise<LessonState | undefined>;
   /** The state at a stored place, which may be of an earlier version. Undefined: the lesson failed to load, or has been removed. */
   load(place: LessonPlace): Promise<LessonState | undefined>;

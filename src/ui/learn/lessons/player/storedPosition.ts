@@ -22,7 +22,10 @@ export function loadLessonPosition(): LessonPosition | undefined {
   return position && { ...position, isAway: position.isAway === true || (position.search ?? search) !== search };
 }
 
-/** Writes the run's activity and the tab's position. @param state undefined: the tab is no longer in a lesson */
+/**
+ * Writes the run's activity and the tab's position.
+ * @param state undefined: the tab is no longer in a lesson
+ */
 export function saveLessonPosition({ runs }: AppServices, state: LessonState | undefined): void {
   if (state !== undefined) runs.getState().setActivity(lessonActivity(state));
   WEB_STORAGE.lessonPosition.write(

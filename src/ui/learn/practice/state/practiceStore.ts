@@ -39,7 +39,10 @@ interface Practice extends Position {
   /** Only the first answer counts. */
   answer(choice: Choice, isRight: boolean): void;
   next(): void;
-  /** Replaces the current exercise, unless it is unanswered and of one of these kinds. @param kinds not empty */
+  /**
+   * Replaces the current exercise, unless it is unanswered and of one of these kinds.
+   * @param kinds not empty
+   */
   chooseKinds(kinds: readonly ExerciseKind[]): void;
 }
 

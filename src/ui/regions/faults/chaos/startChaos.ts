@@ -8,7 +8,10 @@ interface ChaosSettings {
   readonly duration: number;
 }
 
-/** @param clients the ordinals of the consoles' clients @returns false if the run refuses the faults */
+/**
+ * @param clients the ordinals of the consoles' clients
+ * @returns false if the run refuses the faults
+ */
 export function startChaos(run: Run, { seed, duration }: ChaosSettings, clients: readonly number[]): boolean {
   const start = run.live();
   const { actions } = drawChaos({

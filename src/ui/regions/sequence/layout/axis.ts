@@ -67,7 +67,10 @@ export function layoutAxisTicks(context: AxisContext, ticks: readonly Tick[], ta
   });
 }
 
-/** Names the two parts that are not faded, on either side of the selected event. @returns the parts of the axis that they cover */
+/**
+ * Names the two parts that are not faded, on either side of the selected event.
+ * @returns the parts of the axis that they cover
+ */
 function layoutConeCaptions(context: LayoutContext, y: number, playhead: Extent): Extent[] {
   const { highlight, labels, frame, palette, scale, plot } = context;
   if (highlight?.cone === undefined || highlight.at === undefined) return [];
@@ -99,7 +102,10 @@ function layoutConeCaptions(context: LayoutContext, y: number, playhead: Extent)
   });
 }
 
-/** A line, or a pointer at the edge if it is outside the range. @returns the part of the axis that it covers */
+/**
+ * A line, or a pointer at the edge if it is outside the range.
+ * @returns the part of the axis that it covers
+ */
 export function layoutPlayhead(context: AxisContext, fadesAfterPlayhead: boolean): Extent {
   const { playhead, range, plot, palette, frame, scale, labels, live } = context;
   if (playhead === undefined) return [0, 0];

@@ -15,7 +15,8 @@ export function clientCapacity({ fontSize, members }: DiagramInput, height: numb
 /**
  * Stacks the clients' rows above the members'.
  *
- * @param clientRows the lanes of each @param margin the room beyond half a row above the first and below the last, in rows
+ * @param clientRows the lanes of each
+ * @param margin the room beyond half a row above the first and below the last, in rows
  */
 export function stackRows(
   { labels, width, fontSize, members }: DiagramInput,

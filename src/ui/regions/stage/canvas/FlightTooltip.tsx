@@ -31,7 +31,10 @@ interface FlightTooltipState {
   readonly leave: () => void;
   /** Hit-tests on pointer down, because the message will have moved by pointer up. */
   readonly press: (event: PointerEvent) => void;
-  /** Handles the click that follows a press. @returns whether it selected a message, which consumes the click */
+  /**
+   * Handles the click that follows a press.
+   * @returns whether it selected a message, which consumes the click
+   */
   readonly click: () => boolean;
 }
 

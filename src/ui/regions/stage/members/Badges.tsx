@@ -20,7 +20,10 @@ interface LayoutProps {
   readonly layout: StageLayout;
 }
 
-/** Drawn above the canvas, whose timer rings would cross them. @param letter that of its island, if no wall shows it */
+/**
+ * Drawn above the canvas, whose timer rings would cross them.
+ * @param letter that of its island, if no wall shows it
+ */
 export const MemberBadges = memo(function MemberBadges({
   position,
   letter,
