@@ -10,8 +10,7 @@ export interface Edit {
 
 /** A deliberate bug, made of one or more edits. */
 export interface Mutant {
-  /** A group and a number, such as `9.1/3a` or `drawn/17`. */
-  readonly id: string;
+  /** Says what the bug is, and identifies the mutant within its group. */
   readonly description: string;
   readonly edits: readonly Edit[];
 }
@@ -19,15 +18,8 @@ export interface Mutant {
 const ENGINE = 'src/engine/raft';
 
 /** Defines a mutant with one edit in an engine file; create further edits with {@link edit}. */
-export function mutant(
-  id: string,
-  description: string,
-  file: string,
-  find: string,
-  replace: string,
-  ...more: readonly Edit[]
-): Mutant {
-  return { id, description, edits: [edit(file, find, replace), ...more] };
+export function mutant(description: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mutant {
+  return { description, edits: [edit(file, find, replace), ...more] };
 }
 
 export function edit(file: string, find: string, replace: string): Edit {

@@ -2,8 +2,8 @@
  * Mutation testing of the Raft engine: applies one mutant at a time to a copy of the tree and runs the engine's tests there. The
  * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/dev/mutation.md.
  *
- *     npm run mutate                      # all mutants, about 20 minutes
- *     npm run mutate -- 9.1 drawn/17      # those with these id prefixes
+ *     npm run mutate                      # all mutants
+ *     npm run mutate -- drawn pre-vote    # those whose name contains one of these
  *     npm run mutate -- --list            # lists them; fails if one no longer matches the source
  */
 import { spawn } from 'node:child_process';
@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { applyEdit, type Mutant } from './mutant.ts';
-import { DETECTED } from './mutantsCaughtUpstream.ts';
-import { UNDETECTED } from './mutantsMissedUpstream.ts';
+import { CAUGHT_UPSTREAM } from './mutantsCaughtUpstream.ts';
+import { MISSED_UPSTREAM } from './mutantsMissedUpstream.ts';
 import { randomMutants } from './randomMutants.ts';
 
 const ENGINE = 'src/engine/raft';
@@ -41,6 +41,15 @@ const TIMEOUT_FACTOR = 4;
 
 type Verdict = 'caught' | 'caught: endless' | 'survived';
 
+const GROUPS = ['caught-upstream', 'missed-upstream', 'drawn'] as const;
+type Group = (typeof GROUPS)[number];
+
+interface NamedMutant extends Mutant {
+  readonly group: Group;
+  /** The group and the description. */
+  readonly name: string;
+}
+
 const { values: options, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
@@ -54,19 +63,22 @@ const { values: options, positionals: wanted } = parseArgs({
 /** The sources as of startup, in case the checkout changes during the run. */
 const originals = new Map<string, string>();
 const mutants = collect();
-if (options.list) for (const { id, description } of mutants) console.info(`${id.padEnd(10)} ${description}`);
+if (options.list) for (const { name } of mutants) console.info(name);
 else process.exitCode = await run();
 
-function collect(): readonly Mutant[] {
+function collect(): readonly NamedMutant[] {
   const drawn = randomMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
-  const all = [...DETECTED, ...UNDETECTED, ...drawn];
+  const byGroup = { 'caught-upstream': CAUGHT_UPSTREAM, 'missed-upstream': MISSED_UPSTREAM, drawn };
+  const all = GROUPS.flatMap((group) => byGroup[group].map((one) => ({ ...one, group, name: `${group}: ${one.description}` })));
   // Validates every mutant, selected or not: one that no longer matches the source tests nothing.
   for (const one of all) mutate(one);
-  return wanted.length === 0 ? all : all.filter(({ id }) => wanted.some((prefix) => id.startsWith(prefix)));
+  const unmatched = wanted.find((part) => !all.some(({ name }) => name.includes(part)));
+  if (unmatched !== undefined) throw new Error(`no mutant's name contains "${unmatched}"; --list prints the names`);
+  return wanted.length === 0 ? all : all.filter(({ name }) => wanted.some((part) => name.includes(part)));
 }
 
 async function run(): Promise<number> {
-  const verdicts = new Map<string, Verdict>();
+  const survivors: NamedMutant[] = [];
   const queue = [...mutants];
   const work = async () => {
     const tree = copyTree();
@@ -77,20 +89,21 @@ async function run(): Promise<number> {
       const limitMs = TIMEOUT_FACTOR * (Date.now() - startedAt);
       for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
         const verdict = await testMutant(tree, one, limitMs);
-        verdicts.set(one.id, verdict);
-        console.info(`${verdict.padEnd(16)} ${one.id.padEnd(10)} ${one.description}`);
+        if (verdict === 'survived') survivors.push(one);
+        console.info(`${verdict.padEnd(16)} ${one.name}`);
       }
     } finally {
       rmSync(tree, { recursive: true, force: true });
     }
   };
   await Promise.all(Array.from({ length: Math.max(1, Number(options.jobs)) }, work));
-  const count = (prefix: string, verdict: string) =>
-    [...verdicts].filter(([id, one]) => id.startsWith(prefix) && one.startsWith(verdict)).length;
-  for (const group of ['9.1', '9.2', 'drawn']) {
-    console.info(`${group.padEnd(6)} ${count(group, 'caught')} of ${count(group, '')} caught`);
+  for (const group of GROUPS) {
+    const total = mutants.filter((one) => one.group === group).length;
+    const survived = survivors.filter((one) => one.group === group).length;
+    console.info(`${group.padEnd(16)} ${total - survived} of ${total} caught`);
   }
-  return count('9', 'survived') === 0 ? 0 : 1;
+  // A drawn mutant may be equivalent, so its survival is no failure.
+  return survivors.every(({ group }) => group === 'drawn') ? 0 : 1;
 }
 
 async function testMutant(tree: string, one: Mutant, limitMs: number): Promise<Verdict> {
@@ -110,13 +123,13 @@ function original(file: string): string {
 }
 
 /** @returns the mutated text of each changed file */
-function mutate({ id, edits }: Mutant): ReadonlyMap<string, string> {
+function mutate({ description, edits }: Mutant): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const one of edits) {
     try {
       texts.set(one.file, applyEdit(texts.get(one.file) ?? original(one.file), one));
     } catch (error) {
-      throw new Error(`${id} no longer matches the source`, { cause: error });
+      throw new Error(`"${description}" no longer matches the source`, { cause: error });
     }
   }
   return texts;
