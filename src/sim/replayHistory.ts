@@ -2,6 +2,9 @@
  * Replays a run inline from (scenario, seed, journal) and restores its state at any past time (`historyQueries.ts` reads it). It
  * clones the cluster every 10 virtual seconds, with structural sharing, and replays from the nearest clone. Comparing its trace
  * digest with the live run's verifies determinism.
+ *
+ * The long interval saves memory, but lengthens replays. All clones share their log entries (`src/base/chunkedList.ts`), whereas
+ * `structuredClone` would repeat the whole log in each.
  */
 import { assert } from '../base/index.ts';
 import { describeApiError, type WatchEvent, type WatchRequest } from '../engine/server/index.ts';

@@ -1,4 +1,7 @@
-/** Builds the Ready batches that tell the driver what to persist, send and apply (etcd-io/raft:rawnode.go). */
+/**
+ * Builds the Ready batches that tell the driver what to persist, send and apply (etcd-io/raft:rawnode.go). Raft learns of every
+ * finished write from a storage response message, so synchronous and asynchronous writes share one code path.
+ */
 
 import { clearArray } from './clearArray.ts';
 import { encodedSize } from './entry.ts';

@@ -57,7 +57,7 @@ export const TimerRow = {
 /** Entries of `term`, from `index` on. */
 export const AppendRow = { count: (row: Row): number => row.p, isFromDisk: (row: Row): boolean => row.q === 1 };
 
-/** Entries up to `index` are applied. */
+/** Entries up to `index` are applied. The revision lets the page highlight an entry with its revision, without a query. */
 export const ApplyRow = {
   revision: (row: Row): number => row.p,
   /** How many of the newest entries raised the revision by one each. */

@@ -1,6 +1,7 @@
 /**
  * The trace format: events as fixed-width rows of numbers, packed into columns for cheap transfer, with their digest. Text travels
- * separately. Rows are ordered by (time, source, sequence), and the meaning of the columns depends on the kind.
+ * separately. Rows are ordered by (time, source, sequence), and the meaning of the columns depends on the kind. A few
+ * large buffers move between threads without being copied, whereas many small arrays would be slow to clone.
  */
 import { createHash, type Hash, hashDigest, hashNumber, hashText } from '../../base/index.ts';
 import type { SimTime } from './scenario.ts';

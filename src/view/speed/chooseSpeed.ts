@@ -1,6 +1,6 @@
 /**
  * Chooses the automatic playback speed for one animation frame. The mode gives a target speed, a cut-off leader limits it, the
- * speed accelerates towards the result, and an unread large line limits it once more. See "Playback speed" in ARCHITECTURE.md.
+ * speed accelerates towards the result, and an unread large line limits it once more. This folder's README has the steps.
  */
 import type { SimTime } from '../../sim/index.ts';
 import type { Frame, RaftTiming } from '../frame/frame.ts';

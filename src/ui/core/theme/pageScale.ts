@@ -1,6 +1,8 @@
 /**
  * Chooses the one factor that sizes the page. It becomes the root element's font size, and the build writes the lengths of all
  * style sheets in rem (`scripts/build/pxToRem.ts`). Pure.
+ *
+ * CSS `zoom` would be shorter, but it puts pointer positions and layout sizes in different units, and browsers disagree on them.
  */
 
 /** The usual default font size of a browser, and the root element's font size at scale 1; px. */
