@@ -3,7 +3,7 @@
 export const classroom = {
   title: 'Class mode',
   intro: 'Speaker notes open in a second window, with the answers and a timer.',
-  remoteKeys: 'Keys or remote: → next, ← back, B blank screen, F5 full screen.',
+  remoteKeys: (hasBlankKey: boolean) => `Keys or remote: → next, ← back, ${hasBlankKey ? 'B blank screen, ' : ''}F5 full screen.`,
   content: 'Present',
   thisRun: 'This run',
   runNotes: (count: number) => `This run’s notes (${count})`,

@@ -21,6 +21,8 @@ export const help = {
   type: 'Type etcdctl commands: put, get, del, watch.',
   time: 'Drag along the timeline to rewind to any point, even before a crash.',
   keys: 'Keyboard shortcuts',
+  singleKeys: 'Single-key shortcuts',
+  singleKeysNote: 'Letters, digits and punctuation. Switch them off if they conflict with a screen reader or speech input.',
   /** Descriptions of the rows of src/ui/core/shortcutTable.ts. */
   shortcuts: {
     search: 'search actions, lessons and terms (⌘ K on a Mac)',

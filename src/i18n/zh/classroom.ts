@@ -4,7 +4,7 @@ import type { classroom as english } from '../en/classroom.ts';
 export const classroom: typeof english = {
   title: '课堂模式',
   intro: '讲稿在另一个窗口打开，里面有答案和计时。',
-  remoteKeys: '键盘或翻页笔：→ 下一步，← 后退，B 黑屏，F5 全屏。',
+  remoteKeys: (hasBlankKey) => `键盘或翻页笔：→ 下一步，← 后退，${hasBlankKey ? 'B 黑屏，' : ''}F5 全屏。`,
   content: '授课内容',
   thisRun: '当前运行',
   runNotes: (count) => `当前运行的备注（${count} 条）`,

@@ -18,6 +18,8 @@ export const help: typeof english = {
   type: '输入 etcdctl 命令：put、get、del、watch。',
   time: '拖动时间线可回看任意时刻，包括宕机之前。',
   keys: '快捷键',
+  singleKeys: '单键快捷键',
+  singleKeysNote: '即字母、数字和标点键。如果与读屏软件或语音输入冲突，可以关闭。',
   shortcuts: {
     search: '搜索操作、课程和术语（Mac 上是 ⌘ K）',
     play: '播放、暂停',

@@ -1,6 +1,8 @@
 /** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
+
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useArrangement } from '../core/hooks.ts';
+import { useKeyHints } from '../core/singleKeyShortcuts.ts';
 import { useDrawn } from '../core/views/drawnContext.ts';
 import type { MaximizableRegion } from '../core/views/viewIds.ts';
 import { Icon } from './Icon.tsx';
@@ -19,6 +21,7 @@ export function MaximizeButton({ region, isInCorner = false }: MaximizeButtonPro
   const name = useArrangement(({ hasChanges }) => (region === 'quorum' && hasChanges ? 'changes' : region));
   // The tabs and the console always have the button. Simple leaves out those in the corners of the picture.
   const isOffered = useDrawn().panels || !isInCorner;
+  const { titleOf } = useKeyHints();
   if (!isOffered && !isMaximized) return undefined;
   const label = isMaximized ? messages.restore : messages.maximize[name];
   return (
@@ -28,7 +31,7 @@ export function MaximizeButton({ region, isInCorner = false }: MaximizeButtonPro
       data-action="maximize"
       data-active={isMaximized || undefined}
       aria-label={label}
-      title={`${label} (${isMaximized ? 'Esc' : 'F'})`}
+      title={titleOf(label, isMaximized ? 'Esc' : 'F')}
       onClick={() => arrangement.dispatch({ type: 'toggleMaximized', region })}
     >
       <Icon name={isMaximized ? 'restore' : 'maximize'} />

@@ -9,6 +9,7 @@ import { isKeyboardFocus, recordKeyPress, trackFocusOrigin } from './focusOrigin
 import { shortcutKeyOf } from './keyEvents.ts';
 import { trackInput } from './rendering/recentInput.ts';
 import { type ComponentShortcut, isOnPage, type KeyPress, SHORTCUTS, type Shortcut } from './shortcutTable.ts';
+import { areKeysEnabled } from './singleKeyShortcuts.ts';
 
 /** Undefined on the pages without a cluster (live page, presenter notes), which have only their components' shortcuts. */
 let mountedApp: AppServices | undefined;
@@ -88,9 +89,11 @@ export function handleShortcut(app: AppServices | undefined, event: ShortcutEven
   // A code editor has a use for every key, and its shadow root hides that it is a field.
   if (target?.hasAttribute('data-code-editor')) return false;
   const press = { key, typed: event.key, shiftKey: event.shiftKey, target, isKeyboardFocus: isKeyboardFocus() };
+  const isKeyEnabled = app === undefined || areKeysEnabled(app.settings.getState(), key);
   return SHORTCUTS.some(
-    ({ key: pattern, ctrl = false, when = isOnPage, capture, run }) =>
+    ({ key: pattern, ctrl = false, isLocal = false, when = isOnPage, capture, run }) =>
       pattern?.test(key) &&
+      (isKeyEnabled || ctrl || isLocal) &&
       ctrl === (event.ctrlKey || event.metaKey) &&
       (!isCapturing || capture?.(press)) &&
       when(press) &&

@@ -16,7 +16,7 @@ export interface MenuItem {
   /** Makes the item open these items in a submenu. Its `choose` is then not called. */
   readonly submenu?: readonly MenuItem[];
   /** A keyboard shortcut, shown after the label. */
-  readonly keys?: string;
+  readonly keys?: string | undefined;
   /** Shows the item as disabled. `choose` is still called, so that it can report the reason. */
   readonly disabledReason?: string | undefined;
   /** The `data-cluster-action` attribute of an action on the cluster. */

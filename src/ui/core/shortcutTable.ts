@@ -27,6 +27,8 @@ export interface Shortcut {
   readonly key?: RegExp;
   /** Needs Ctrl or Cmd. All other shortcuts need Ctrl, Cmd and Alt to be up. */
   readonly ctrl?: true;
+  /** It acts only in a focused widget or a modal state, so it stays on when single-key shortcuts are switched off. */
+  readonly isLocal?: true;
   /** Default: {@link isOnPage}. */
   readonly when?: (press: KeyPress) => boolean;
   /** Whether it runs before the focused element, which then never sees the key. Default: after it, unless it used the key. */
@@ -45,7 +47,7 @@ const FIELDS = 'input, textarea, select, [contenteditable="true"]';
 /** By priority: a key goes to the first row that matches and does not return false. */
 export const SHORTCUTS: readonly Shortcut[] = [
   // Any key ends a class's blank screen, and does nothing else. Shift is only the first half of a remote's Shift+F5.
-  { key: /^(?!Shift$)/, when: always, capture: always, run: 'classUnblank' },
+  { key: /^(?!Shift$)/, isLocal: true, when: always, capture: always, run: 'classUnblank' },
   {
     key: /^k$/,
     ctrl: true,
@@ -54,7 +56,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
     help: ['Ctrl K', 'search'],
     run: openPalette,
   },
-  { key: /^(.|Enter|Escape)$/, when: isOutsideDialogs, capture: always, run: typeIntoLoadingPalette },
+  { key: /^(.|Enter|Escape)$/, isLocal: true, when: isOutsideDialogs, capture: always, run: typeIntoLoadingPalette },
   // The keys of a presentation remote, in both windows of a class.
   { key: /^PageDown$/, when: isRemotePageKey, capture: always, run: 'classNext' },
   { key: /^PageUp$/, when: isRemotePageKey, capture: always, run: 'classBack' },
@@ -76,7 +78,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   },
   { help: ['↓ ↑', 'goToMarker'] },
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
-  { key: LETTER, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
+  { key: LETTER, isLocal: true, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },

@@ -15,6 +15,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
   'help/legend': 'colours, colors, symbols, icons, 颜色, 符号, 图标',
   'help/controls': 'mouse, gestures, 鼠标, 手势',
   'help/keys': 'shortcuts, hotkeys, keyboard, key bindings, 快捷键, 热键, 键盘',
+  'view/singleKeyShortcuts': 'character keys, accessibility, screen reader, speech input, 无障碍, 读屏, 语音输入',
   'help/glossary': 'dictionary, definitions, vocabulary, 词汇, 名词解释',
   'teach/presentationMode': 'font, font size, bigger text, larger text, text size, zoom in, slides, 字体, 字号, 大字, 放大, 幻灯片',
   'teach/class': 'lecture, classroom, 上课, 讲课',

@@ -1,8 +1,10 @@
 /** The types of the command table. */
+
 import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
+import { areKeysEnabled } from '../../core/singleKeyShortcuts.ts';
 
 /** A row of the table: one menu item and one result of the palette. */
 export interface PageCommand {
@@ -40,10 +42,13 @@ export interface PageCommandContext {
 /** Returns a group's rows for the app's current state. `false` stands for a row that is left out. */
 export type CommandGroup = (context: PageCommandContext) => readonly (PageCommand | false)[];
 
-/** The rows that the page offers now. */
+/** The rows that the page offers now, without the keys that are switched off. */
 export function commandsOf(group: CommandGroup, context: PageCommandContext): readonly PageCommand[] {
   const disclosure = disclosureOf(context.app);
-  return group(context).flatMap((row) => (row && allows(disclosure, row.reveals ?? 'internals') ? row : []));
+  const settings = context.app.settings.getState();
+  return group(context)
+    .flatMap((row) => (row && allows(disclosure, row.reveals ?? 'internals') ? row : []))
+    .map((row) => (row.keys === undefined || areKeysEnabled(settings, row.keys) ? row : { ...row, keys: undefined }));
 }
 
 export function revealingNothing(group: CommandGroup): CommandGroup {

@@ -188,6 +188,7 @@ const view: CommandGroup = (context) => {
   const { chrome } = messages;
   const { theme, language, setTheme, setLanguage } = app.settings.getState();
   const { showsMessageLabels, setShowsMessageLabels } = app.settings.getState();
+  const { hasSingleKeyShortcuts, setSingleKeyShortcuts } = app.settings.getState();
   const { showsProgress } = app.pageState.getState();
   const shown = app.arrangement.getState();
   return [
@@ -212,6 +213,15 @@ const view: CommandGroup = (context) => {
       chosen: showsProgress,
       isToggle: true,
       run: () => app.pageState.setState({ showsProgress: !showsProgress }),
+    },
+    {
+      id: 'singleKeyShortcuts',
+      reveals: 'nothing',
+      home: isPhone(app) ? messages.help.keys : undefined,
+      text: messages.help.singleKeys,
+      chosen: hasSingleKeyShortcuts,
+      isToggle: true,
+      run: () => setSingleKeyShortcuts(!hasSingleKeyShortcuts),
     },
     submenu(
       'theme',

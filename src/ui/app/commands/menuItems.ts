@@ -16,7 +16,7 @@ export function menuItemsOf(menu: keyof typeof MENUS, context: PageCommandContex
         chosen,
         isToggle,
         choose: () => runCommand(context.app, command),
-        ...(keys !== undefined && { keys }),
+        keys,
         ...(section !== undefined && section !== commands[i - 1]?.section && { heading: section }),
         ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
       };

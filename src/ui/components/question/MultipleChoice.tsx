@@ -1,8 +1,10 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
+
 import { type ReactNode, useRef } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { Button } from '../Button.tsx';
 import { Words } from '../Words.tsx';
@@ -43,6 +45,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
   const { labelledBy, children, options, chosen, chooseAll = false, isFinal = false, status, onChoose, onSubmit } = props;
   const messages = useMessages().questions;
   const form = useTextForm();
+  const hints = useKeyHints();
   const group = useRef<HTMLFieldSetElement>(null);
   const texts = options.map(({ text }) => text);
   // In class, B is a remote's blank button.
@@ -51,7 +54,9 @@ export function MultipleChoice(props: MultipleChoiceProps) {
   const canSubmit = !isFinal && chosen.length > 0;
   const toggle = (index: number) => [...options.keys()].filter((i) => chosen.includes(i) !== (i === index));
   useShortcut('chooseAnswer', ({ key, target }) => {
-    const button = group.current?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
+    const index = keys.indexOf(key);
+    if (isFinal || index < 0) return false;
+    const button = group.current?.querySelector<HTMLElement>(`[data-answer="${answerLetter(index)}"]`);
     if (!button || questionFor(target) !== group.current) return false;
     // A screen reader announces a selection only on the focused button.
     if (onSubmit) button.focus();
@@ -80,7 +85,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
             className={styles.option}
             data-answer={answerLetter(i)}
             data-verdict={isRight === undefined ? undefined : isRight ? 'right' : 'wrong'}
-            aria-keyshortcuts={isFinal ? undefined : keys[i]}
+            aria-keyshortcuts={isFinal ? undefined : hints.keysOf(keys[i])}
             aria-pressed={chosen.includes(i)}
             aria-disabled={isFinal}
             disabled={isFinal && isRight === undefined && !chosen.includes(i)}

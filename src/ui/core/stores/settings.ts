@@ -20,6 +20,8 @@ export interface Settings {
   /** Presentation mode: everything is large enough to read from the back row. */
   readonly isPresentationMode: boolean;
   readonly showsMessageLabels: boolean;
+  /** Letters, digits and punctuation act as shortcuts. Users of speech input or a screen reader may need them off (WCAG 2.1.4). */
+  readonly hasSingleKeyShortcuts: boolean;
   /** The view that the user last chose with the switch. */
   readonly viewMode: ViewMode;
   /** `viewMode` has been set during this visit. */
@@ -38,6 +40,7 @@ export interface Settings {
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(isPresentationMode: boolean): void;
   setShowsMessageLabels(showsMessageLabels: boolean): void;
+  setSingleKeyShortcuts(hasSingleKeyShortcuts: boolean): void;
   setLanguage(language: Language): void;
   /** Hides a hint permanently. */
   completeHint(hint: FirstRunHintId): void;
@@ -69,6 +72,8 @@ interface StoredSettings {
   readonly view?: 'simple';
   /** Omitted while they are shown. */
   readonly messageLabels?: boolean;
+  /** Omitted while they are on. */
+  readonly singleKeyShortcuts?: boolean;
 }
 
 /**
@@ -86,6 +91,7 @@ export function createSettings(
     theme: stored.theme ?? 'system',
     isPresentationMode: stored.hall ?? false,
     showsMessageLabels: stored.messageLabels ?? true,
+    hasSingleKeyShortcuts: stored.singleKeyShortcuts ?? true,
     viewMode: stored.view ?? 'detailed',
     hasChosenView: false,
     language: stored.language,
@@ -98,6 +104,7 @@ export function createSettings(
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
     setShowsMessageLabels: (showsMessageLabels) => set({ showsMessageLabels }),
+    setSingleKeyShortcuts: (hasSingleKeyShortcuts) => set({ hasSingleKeyShortcuts }),
     setLanguage: (language) => set({ language }),
     completeHint: (hint) => {
       if (!get().completedHints.includes(hint)) set({ completedHints: [...get().completedHints, hint] });
@@ -118,6 +125,7 @@ export function createSettings(
       ...(settings.viewMode === 'simple' && { view: settings.viewMode }),
       ...(settings.timeView && { dockView: settings.timeView }),
       ...(!settings.showsMessageLabels && { messageLabels: false }),
+      ...(!settings.hasSingleKeyShortcuts && { singleKeyShortcuts: false }),
     });
   save(store.getState());
   store.subscribe(save);
@@ -128,12 +136,14 @@ export function createSettings(
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
   // The line above has checked that the value is an object.
-  const { theme, hall, language, visits, chipsDone, sizes, dockView, messageLabels, view } = value as Record<string, unknown>;
+  const fields = value as Record<string, unknown>;
+  const { theme, hall, language, visits, chipsDone, sizes, dockView, messageLabels, singleKeyShortcuts, view } = fields;
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(view === 'simple' ? { view } : {}),
     ...(typeof hall === 'boolean' ? { hall } : {}),
     ...(typeof messageLabels === 'boolean' ? { messageLabels } : {}),
+    ...(typeof singleKeyShortcuts === 'boolean' ? { singleKeyShortcuts } : {}),
     ...(language === 'en' || language === 'zh' ? { language } : {}),
     ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
     ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),

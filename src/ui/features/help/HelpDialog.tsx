@@ -12,13 +12,11 @@ import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatSpeed } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { SHORTCUTS } from '../../core/shortcutTable.ts';
 import type { HelpSection, OverlayProps } from '../../core/stores/overlay.ts';
 import { documentUrl } from '../../core/thisCopy.ts';
 import styles from './HelpDialog.module.css';
 import { LegendSections } from './LegendSections.tsx';
-
-const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));
+import { ShortcutList } from './ShortcutList.tsx';
 
 export function HelpDialog(props: OverlayProps['help']) {
   const messages = useMessages();
@@ -80,20 +78,7 @@ function Reference({ section }: OverlayProps['help']) {
       <h3 ref={refOf('keys')} className={styles.heading}>
         {help.keys}
       </h3>
-      <dl className={styles.keys}>
-        {LISTED_SHORTCUTS.map(([keys, text]) => (
-          <div key={text} className={styles.key}>
-            <dt>
-              {keys.split(' ').map((key) => (
-                <kbd translate="no" key={key}>
-                  {key}
-                </kbd>
-              ))}
-            </dt>
-            <dd>{help.shortcuts[text]}</dd>
-          </div>
-        ))}
-      </dl>
+      <ShortcutList />
       <details ref={refOf('glossary')} className={styles.glossary} open={section === 'glossary'}>
         <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />

@@ -7,6 +7,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { findLesson } from '../../persistence/storedLessons.ts';
 import { isSameLesson, listStoredLessons } from '../lessons/ownLessons.ts';
@@ -19,6 +20,7 @@ import styles from './StartClassDialog.module.css';
 type Choice = Readonly<{ key: string; text: string; lesson?: string | PlayedLesson | undefined; path?: PathId }>;
 
 export function StartClassDialog() {
+  const { keysOf } = useKeyHints();
   const { classroom: messages, catalog } = useMessages();
   const language = useLanguage();
   const app = useApp();
@@ -70,7 +72,7 @@ export function StartClassDialog() {
           </select>
         </label>
         <p>{messages.intro}</p>
-        <p>{messages.remoteKeys}</p>
+        <p>{messages.remoteKeys(keysOf('B') !== undefined)}</p>
 
         {blocked !== undefined && (
           <p role="alert">

@@ -8,6 +8,7 @@ import styles from '../../components/TaskHeader.module.css';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -45,6 +46,7 @@ export function LessonNavigation() {
 }
 
 function StepButtons({ current }: { readonly current: LessonState }) {
+  const { keysOf, titleOf } = useKeyHints();
   const allMessages = useMessages();
   const messages = allMessages.lessons;
   const player = useLessonPlayer();
@@ -83,8 +85,8 @@ function StepButtons({ current }: { readonly current: LessonState }) {
         className={styles.takeOver}
         kind="quiet"
         data-action="takeOver"
-        aria-keyshortcuts="/"
-        title={`${messages.takeOver} (/)`}
+        aria-keyshortcuts={keysOf('/')}
+        title={titleOf(messages.takeOver, '/')}
         onClick={takeOver}
       >
         {messages.takeOver}

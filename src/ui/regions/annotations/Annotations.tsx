@@ -6,6 +6,7 @@ import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
@@ -98,6 +99,7 @@ function ContinueButton() {
 }
 
 function EditButton({ mark }: { readonly mark: Mark | undefined }) {
+  const { titleOf } = useKeyHints();
   const messages = useMessages().annotations;
   const { pageState } = useApp();
   const isProjected = useArrangement((shown) => shown.isProjected);
@@ -108,7 +110,7 @@ function EditButton({ mark }: { readonly mark: Mark | undefined }) {
       data-icon="only"
       data-action="editMark"
       aria-label={messages.edit}
-      title={`${messages.edit} (M)`}
+      title={titleOf(messages.edit, 'M')}
       onClick={() => pageState.getState().setEditedAnnotation(mark)}
     >
       <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">

@@ -1,9 +1,11 @@
 /** Buttons beside the console's input: on-screen Ctrl-C and Ctrl-D, back to live, and a switch away from a removed member. */
+
 import { wantsInput } from '../../../console/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useArrangement } from '../../core/hooks.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import styles from './CommandLine.module.css';
 
 interface LineButtonsProps {
@@ -18,6 +20,7 @@ interface LineButtonsProps {
 }
 
 export function LineButtons({ tab, store, open, atLive, replacement, onDone }: LineButtonsProps) {
+  const { keysOf } = useKeyHints();
   const messages = useMessages().console;
   const { runs } = useApp();
   // Such a console has not had the focus yet, so keys go to the page's shortcuts.
@@ -53,7 +56,7 @@ export function LineButtons({ tab, store, open, atLive, replacement, onDone }: L
     );
   if (replacement !== undefined)
     return button(messages.connectTo(replacement.name), () => store.getState().setMember(tab.client, replacement.member));
-  return open && !isOpenByDefault ? undefined : (
+  return (open && !isOpenByDefault) || keysOf('/') === undefined ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
       <kbd translate="no">/</kbd> {messages.toType}
     </span>

@@ -10,6 +10,7 @@ import { formatClock } from '../../core/format/formatTime.ts';
 import { textWidth } from '../../core/format/textWidth.ts';
 import { useArrangement, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { useCanvasSize } from '../../core/useCanvasSize.ts';
 import { MIN_SPAN, type Plot, RIGHT_MARGIN, type Span, spanFor } from './geometry.ts';
@@ -39,6 +40,7 @@ interface ScrubberProps {
 }
 
 export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excerpt }: ScrubberProps) {
+  const { titleOf } = useKeyHints();
   const messages = useMessages();
   const run = useRun();
   const { actions, scheduler, tokens } = useApp();
@@ -136,7 +138,7 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
           kind="quiet"
           data-action="mark"
           label={messages.persistence.addAnnotation}
-          title={`${messages.persistence.addAnnotation} (M)`}
+          title={titleOf(messages.persistence.addAnnotation, 'M')}
           onClick={() => {
             actions.editAnnotation();
             scheduler.wake();

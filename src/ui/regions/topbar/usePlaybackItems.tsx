@@ -12,6 +12,7 @@ import { usePageState, usePainter, useRun, useRunState } from '../../core/hooks.
 import { plainItem } from '../../core/menuItem.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { useIsPastMarked } from '../../core/useIsPastMarked.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { CommandMenu, useCommandItems } from './CommandMenu.tsx';
@@ -25,6 +26,7 @@ export function usePlaybackItems(isCompact: boolean): PlaybackItems {
   const { chrome } = useMessages();
   const app = useApp();
   const itemsOf = useCommandItems();
+  const { titleOf } = useKeyHints();
   const hasUserAction = useRunState((state) => state.hasUserAction);
   const offersAgain = usePageState((page) => page.challengeActions === undefined) && (hasUserAction || !isCompact);
 
@@ -46,7 +48,7 @@ export function usePlaybackItems(isCompact: boolean): PlaybackItems {
           data-action={offersAgain ? 'again' : undefined}
           aria-label={chrome.again}
           aria-disabled={!hasUserAction}
-          title={`${chrome.againTitle} (R)`}
+          title={titleOf(chrome.againTitle, 'R')}
           onClick={again}
         >
           <Icon name="again" />
@@ -172,6 +174,7 @@ function LiveIndicator() {
   const atLive = useRunState((state) => state.atLive);
   const playing = useRunState((state) => state.playing);
   const isShown = useDrawn().timeline || !atLive;
+  const { titleOf } = useKeyHints();
   return (
     <div className={isShown ? undefined : styles.reserved} data-live={isShown ? atLive : undefined}>
       {atLive ? (
@@ -192,7 +195,7 @@ function LiveIndicator() {
           className={isPastMarked ? styles.past : undefined}
           data-action="live"
           aria-label={chrome.backToLive}
-          title={`${chrome.backToLive} (L)`}
+          title={titleOf(chrome.backToLive, 'L')}
           onClick={() => {
             run.backToLive();
             scheduler.wake();

@@ -2,6 +2,7 @@
  * The row of tabs above the desktop's view: the frequent views, a menu of the others, the view's own tools, Maximize, and a
  * panel's Close. The tabs are toggle buttons, because a tablist would take the arrow keys from playback.
  */
+
 import { memo, type Ref } from 'react';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -10,6 +11,7 @@ import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useArrangement, useBranchCount } from '../../core/hooks.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isPanel, PANEL_KEYS, PANELS, type PanelId, TIME_VIEWS, VIEW_KEYS, VIEWS, type ViewId } from '../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../core/views/viewNames.ts';
@@ -20,6 +22,7 @@ type TabId = ViewId | PanelId;
 
 /** @param toolsRef receives the element for `ToolsSlot` */
 export const ViewTabs = memo(function ViewTabs({ toolsRef }: { readonly toolsRef: Ref<HTMLDivElement> }) {
+  const { keysOf } = useKeyHints();
   const messages = useMessages();
   const { dispatch } = useApp().arrangement;
   const drawn = useDrawn();
@@ -56,7 +59,7 @@ export const ViewTabs = memo(function ViewTabs({ toolsRef }: { readonly toolsRef
               className={styles.tab}
               data-switch-to={id}
               aria-pressed={id === selected}
-              aria-keyshortcuts={isPanel(id) ? PANEL_KEYS[id] : VIEW_KEYS[id]}
+              aria-keyshortcuts={keysOf(isPanel(id) ? PANEL_KEYS[id] : VIEW_KEYS[id])}
               onClick={() => choose(id)}
             >
               {id === 'sequence' ? messages.workbench.sequenceTab : viewNamesOf(messages)[id]}
@@ -75,6 +78,7 @@ export const ViewTabs = memo(function ViewTabs({ toolsRef }: { readonly toolsRef
 
 /** While one of its views is selected, the menu's button is that view's tab. */
 function MoreViews({ selected }: { readonly selected: TabId }) {
+  const { keysOf } = useKeyHints();
   const messages = useMessages();
   const { workbench } = messages;
   const { dispatch } = useApp().arrangement;
@@ -85,7 +89,7 @@ function MoreViews({ selected }: { readonly selected: TabId }) {
     (id): MenuItem => ({
       id,
       text: labels[id],
-      ...(VIEW_KEYS[id] && { keys: VIEW_KEYS[id] }),
+      keys: keysOf(VIEW_KEYS[id]),
       note: id === 'timeline' && branchCount ? workbench.branches(branchCount) : undefined,
       chosen: id === selected,
       choose: () => dispatch({ type: 'showRegion', region: id }),
@@ -96,7 +100,7 @@ function MoreViews({ selected }: { readonly selected: TabId }) {
       id,
       text: labels[id],
       ...(index === 0 && { heading: '' }),
-      keys: PANEL_KEYS[id],
+      keys: keysOf(PANEL_KEYS[id]),
       note: id === 'rules' ? messages.commands.rulesNote : undefined,
       chosen: openPanels.includes(id),
       isToggle: true,

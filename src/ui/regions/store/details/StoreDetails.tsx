@@ -1,7 +1,9 @@
 /** The open details of the Store, and the controls in its heading that choose them and the member. */
+
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useKeyHints } from '../../../core/singleKeyShortcuts.ts';
 import { STORE_DETAILS } from '../../../core/views/viewIds.ts';
 import { MemberMenu } from '../../panels/shared/MemberSelect.tsx';
 import styles from './Details.module.css';
@@ -20,6 +22,7 @@ export function StoreDetails({ member }: { readonly member: number }) {
 }
 
 export function StoreControls({ member }: { readonly member: number }) {
+  const { keysOf } = useKeyHints();
   const text = useMessages().storeDetails;
   const { dispatch } = useApp().arrangement;
   const chosen = useArrangement((shown) => shown.storeMember);
@@ -42,7 +45,7 @@ export function StoreControls({ member }: { readonly member: number }) {
               type="button"
               data-opens={id}
               aria-expanded={id === details}
-              aria-keyshortcuts={String(at + 1)}
+              aria-keyshortcuts={keysOf(String(at + 1))}
               onClick={() => dispatch({ type: 'toggleStoreDetails', details: id })}
             >
               {text.names[id]}
