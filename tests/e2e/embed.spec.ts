@@ -15,6 +15,9 @@ import { findTextDefects } from './textDefects.ts';
 
 let host: Server;
 
+// With reduced motion, a frame would not play by itself.
+test.use({ reducedMotion: 'no-preference' });
+
 test.beforeEach(({ context }) => chooseInlineMembers(context));
 
 test.afterEach(() => {

@@ -1,11 +1,12 @@
 /**
  * The `test` of most specs. Each test starts with empty storage, the bundled fonts apply however late they load, and toasts do not
- * time out. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its
+ * time out. The first run plays although motion is reduced. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its
  * pages are transparent (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and
  * composite them, which without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use
  * Playwright's own `test`.
  */
 import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
+import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
 import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
 
 declare global {
@@ -27,7 +28,7 @@ export const test = base.extend({
   page: async ({ page, context, headless, baseURL }, use, testInfo) => {
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
     await deleteDatabases(page, String(baseURL));
-    await Promise.all([ignoreFontDeadlines(context), keepToasts(context)]);
+    await Promise.all([ignoreFontDeadlines(context), keepToasts(context), context.addInitScript(playFirstRun)]);
     const hasMemberWorkers = testInfo.tags.includes(MEMBER_WORKERS.tag);
     if (!hasMemberWorkers) await chooseInlineMembers(context);
     if (!hasMemberWorkers && headless) await context.addInitScript(makeTransparent);
@@ -36,6 +37,18 @@ export const test = base.extend({
       expect(testsThatCountedWorkers.has(testInfo), 'the test calls expectMemberWorkers').toBe(true);
   },
 });
+
+/** An init script: plays the first run, which reduced motion has paused. A script of the page's own, such as `openPage`'s, wins. */
+function playFirstRun(): void {
+  if (Object.hasOwn(window, 'etcdscope')) return;
+  Object.defineProperty(window, 'etcdscope', {
+    configurable: true,
+    set(api: ScriptingApi) {
+      Object.defineProperty(window, 'etcdscope', { value: api, writable: true });
+      if (api.run().state().playsOnAction) api.run().play();
+    },
+  });
+}
 
 /** Sets the option of docs/scripting.md in every page and frame, so that no member has to load and compile its own engine. */
 export async function chooseInlineMembers(context: BrowserContext): Promise<void> {

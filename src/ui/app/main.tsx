@@ -46,6 +46,7 @@ import {
   openAssignments,
   openLinkedContent,
   openLinksOnHashChange,
+  respectReducedMotion,
   returnToAssignment,
 } from './startup.ts';
 import { readUrlParams, resumesStoredRun } from './urlParams.ts';
@@ -86,6 +87,7 @@ else if (canStart) {
   const startFirst = (): Run => openFirstRun(seed, quotaBytes, preset && PRESET_FIELDS[preset]);
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
+    respectReducedMotion(first);
     const settings = browserSettings(embed);
     // An embed has no switch, so it ignores the reader's setting.
     settings.setState({ linkedViewMode: params.viewMode ?? (embed && 'detailed') });

@@ -2,9 +2,11 @@
  * Chooses the first run of the page: a link, the run that the tab had before a reload, or a fresh cluster, which needs no lazy
  * chunk.
  */
+
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { whenStarted } from '../core/stores/runs.ts';
+import { REDUCED_MOTION } from '../core/theme/mediaQueries.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
@@ -56,6 +58,12 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
     },
     () => (begin, start) => begin(start()).actions.reportChunkError(),
   );
+}
+
+/** Keeps a run from playing by itself for a user who prefers reduced motion. A challenge waits for the first action anyway. */
+export function respectReducedMotion(run: Run): void {
+  const { playing, annotations } = run.state();
+  if (playing && annotations.challenge === undefined && window.matchMedia(REDUCED_MOTION).matches) run.pauseUntilAction();
 }
 
 /**

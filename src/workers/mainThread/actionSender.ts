@@ -17,6 +17,7 @@ interface Dependencies {
   readonly isExampleOpen: () => boolean;
   /** Other actions brake the clock, and end its wait for typing. */
   readonly keepsSpeed: (action: Action) => boolean;
+  readonly play: () => void;
 }
 
 export interface ActionSender {
@@ -27,6 +28,8 @@ export interface ActionSender {
    * @param isAutomatic a program or the page acts, and not the user
    */
   perform(actions: readonly Action[], actor?: Actor, isAutomatic?: boolean): boolean;
+  /** Pauses until `perform` accepts an action that is not automatic. */
+  pauseUntilAction(): void;
   actorOf(action: Action): Actor | undefined;
   /** Wraps `targetOf`, so that a request counts as made by the actor who last asked for its client. */
   trackActors(targetOf: RunActions['target']): RunActions['target'];
@@ -57,7 +60,15 @@ export interface ActionSender {
   hasActed(): boolean;
 }
 
-export function createActionSender({ clock, trace, bus, afterOpening, isExampleOpen, keepsSpeed }: Dependencies): ActionSender {
+export function createActionSender({
+  clock,
+  trace,
+  bus,
+  afterOpening,
+  isExampleOpen,
+  keepsSpeed,
+  play,
+}: Dependencies): ActionSender {
   const { publisher, frameBuilder } = trace;
   const { state, update, publish } = publisher;
   const pending = createPendingActions();
@@ -118,6 +129,7 @@ export function createActionSender({ clock, trace, bus, afterOpening, isExampleO
     perform(actions, actor, isAutomatic = false) {
       const { atLive, phase } = state();
       if (!atLive || phase === 'failed' || isRefused(actions)) return false;
+      if (state().playsOnAction && !isAutomatic) play();
       const own = actions.filter(({ type }) => !isAutomatic && type !== 'cancel' && type !== 'workload');
       if (own[0] !== undefined) inputOf.set(own[0], { actions: own, group });
       endGroupIfPlaying();
@@ -126,6 +138,10 @@ export function createActionSender({ clock, trace, bus, afterOpening, isExampleO
       for (const action of actions) sendOrHold(action, isAutomatic);
       if (own.length > 0) update({ hasUserAction: true });
       return true;
+    },
+    pauseUntilAction() {
+      trace.pause();
+      update({ playsOnAction: true });
     },
     actorOf: (action) => actors.get(action),
     trackActors: (targetOf) => (client, actor) => {

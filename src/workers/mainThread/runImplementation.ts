@@ -91,7 +91,7 @@ export function openPageRun(
   const hasActed = (): boolean => actions.hasActed();
   const { keepsSpeed, ...speedInputs } = createSpeedInputReader({ setup, clock, trace, callers, query: historian.query, hasActed });
   const afterOpening = (act: () => void): void => void opened.then(act);
-  const actions = createActionSender({ clock, bus, trace, afterOpening, isExampleOpen, keepsSpeed });
+  const actions = createActionSender({ clock, bus, trace, afterOpening, isExampleOpen, keepsSpeed, play });
   const { release } = actions;
   const perform: typeof actions.perform = (...args) => !isDisposed && actions.perform(...args);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
@@ -256,6 +256,14 @@ export function openPageRun(
     }
   }
 
+  function play(): void {
+    isPlayRequested = true;
+    resetFrameTiming(clock);
+    setTyping(clock, false);
+    release();
+    update({ playing: true, playsOnAction: false, isWaitingToStart: false, isClockHeld: false, isScrubbing: false });
+  }
+
   async function releaseAndAdvance(goal: number, stop?: StopAt): Promise<void> {
     release();
     await settled(bus.whenActionsRecorded());
@@ -310,14 +318,9 @@ export function openPageRun(
       return trace.hasMoved();
     },
     passTime,
-    play() {
-      isPlayRequested = true;
-      resetFrameTiming(clock);
-      setTyping(clock, false);
-      release();
-      update({ playing: true, isWaitingToStart: false, isClockHeld: false, isScrubbing: false });
-    },
+    play,
     pause,
+    pauseUntilAction: actions.pauseUntilAction,
     holdClock(isClockHeld) {
       resetFrameTiming(clock);
       if (!isClockHeld && state().playing) release();

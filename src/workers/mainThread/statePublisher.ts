@@ -147,7 +147,7 @@ export function createStatePublisher(
     markJump() {
       isJumpMarked = true;
     },
-    pause: () => publishNow({ playing: false, isScrubbing: false }),
+    pause: () => publishNow({ playing: false, playsOnAction: false, isScrubbing: false }),
     forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;
       isFirstFrameAfterTick = false;

@@ -51,7 +51,8 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
   const step = useStepCaption(revealsStatus ? explanation : undefined);
   const { text: stepCaption, facts: stepFacts } = step ?? {};
   const isFree = useActivity(({ type }) => type === 'free');
-  const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1);
+  const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1) && isFree;
+  const playsOnAction = useRunState((state) => state.playsOnAction);
   const isStarting = useIsStarting();
   if (isStarting)
     return run.isReopened
@@ -68,7 +69,7 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
     userTexts: userTextsOf([explanation, stepFacts]),
   };
   if (!explanations) return status;
-  const usualReason = isFree && isUnplayed ? chrome.pressPlay(reason) : reason;
+  const usualReason = isUnplayed || playsOnAction ? chrome.pressPlay(reason).trimStart() : reason;
   return {
     ...status,
     reason: stepCaption ?? usualReason,

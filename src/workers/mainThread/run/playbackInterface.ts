@@ -40,6 +40,8 @@ export interface RunState {
   readonly isWaitingForTyping?: boolean;
   /** The clock stands still at the start of a challenge that has opened playing, until the first action or `play`. */
   readonly isWaitingToStart?: boolean;
+  /** The run is paused, and the first action will make it play. See `pauseUntilAction`. */
+  readonly playsOnAction?: boolean;
   /** The clock stands still although the run is playing, and actions wait as while paused. See `holdClock`. */
   readonly isClockHeld?: boolean;
   /** The user has entered a command or fault since this run was opened. */
@@ -112,6 +114,8 @@ export interface RunPlayback {
 
   play(): void;
   pause(): void;
+  /** Pauses, but plays again at the first command or fault. Any other use of the playback controls makes it an ordinary pause. */
+  pauseUntilAction(): void;
   /** Stops the clock at any speed while the user arranges something, or lets it continue. `play` also ends the hold. */
   holdClock(isHeld: boolean): void;
   /**
