@@ -12,6 +12,12 @@ export function isKeyboardFocus(): boolean {
   return isByKeyboard;
 }
 
+/** Focuses a control that the user has not chosen. As after a click, Space and the arrows then still control playback. */
+export function parkFocus(control: HTMLElement): void {
+  control.focus({ preventScroll: true });
+  isByKeyboard = false;
+}
+
 /** Starts to follow the pointer and the focus. Keys are reported through {@link recordKeyPress}. Idempotent. */
 export function trackFocusOrigin(): void {
   for (const type of ['pointerdown', 'mousedown', 'click']) window.addEventListener(type, onPointer, true);

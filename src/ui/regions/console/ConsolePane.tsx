@@ -1,6 +1,7 @@
 /**
  * The etcdctl console: one pane of sessions, or two side by side. Collapsed or in its touch form, it shows only the active pane.
  */
+
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -16,6 +17,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
+import { parkFocus } from '../../core/focusOrigin.ts';
 import { useArrangement, useFrame, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import styles from './ConsolePane.module.css';
@@ -69,9 +71,18 @@ export function ConsolePane({ form }: ConsolePaneProps) {
     wasTyping.current = false;
   }, [active]);
 
+  /** The button that opens the console, or the menu of a console that cannot be collapsed. */
+  const lastToolbarButton = () => {
+    const buttons = root.current?.querySelectorAll<HTMLElement>(`.${styles.toolbar} button`) ?? [];
+    return [...buttons].findLast((button) => button.offsetWidth > 0);
+  };
+
+  /** Moves the focus to a button, which a screen reader speaks, and on which it leaves its mode for typing. */
   const collapse = (): void => {
-    store.getState().setOpen(false);
-    activeInput()?.blur();
+    const hadFocus = root.current?.contains(document.activeElement) === true;
+    flushSync(() => store.getState().setOpen(false));
+    const button = lastToolbarButton();
+    if (hadFocus && button !== undefined && button !== document.activeElement) parkFocus(button);
   };
 
   useLayoutEffect(() => {
@@ -80,7 +91,8 @@ export function ConsolePane({ form }: ConsolePaneProps) {
 
   // On a phone the open console leaves little of the stage, which the Cut a link tool needs.
   const needsStage = useStageTool((tool) => isTouch && tool.mode !== 'none');
-  const onStageNeeded = useEffectEvent(collapse);
+  // React cannot render synchronously during an effect.
+  const onStageNeeded = useEffectEvent(() => queueMicrotask(collapse));
   useEffect(() => {
     if (needsStage) onStageNeeded();
   }, [needsStage]);
@@ -93,7 +105,8 @@ export function ConsolePane({ form }: ConsolePaneProps) {
   const switchPane = () => changePanes(consoles.activateOtherPane);
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' && open) {
+    // A console that stays open passes the second Esc on to the page.
+    if (event.key === 'Escape' && open && !(isFixed && event.target === lastToolbarButton())) {
       event.stopPropagation();
       collapse();
     } else if (!isTouch && isPaneShortcut(event)) {

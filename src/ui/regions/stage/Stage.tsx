@@ -161,7 +161,8 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
           <g className={styles.members}>
             <ClientCards />
           </g>
-          <g ref={setTopLayer} />
+          {/* React listens for the focus on a portal's container, and Chromium makes such an SVG element a Tab stop. */}
+          <g ref={setTopLayer} tabIndex={-1} />
         </svg>
         {showsMoves && <SidesNote fontSize={layout.fontSize} />}
       </ClientCardsProvider>
