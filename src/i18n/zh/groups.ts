@@ -47,6 +47,7 @@ export { log } from './log.ts';
 export { logEditor } from './logEditor.ts';
 export { mystery } from './mystery.ts';
 export { network } from './network.ts';
+export { outline } from './outline.ts';
 export { panels } from './panels.ts';
 export { persistence } from './persistence.ts';
 export { phases } from './phases.ts';

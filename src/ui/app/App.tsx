@@ -27,6 +27,7 @@ import { PageText } from './layouts/parts/texts.tsx';
 import { Workspace } from './layouts/Workspace.tsx';
 import { Overlays } from './Overlays.tsx';
 import { LessonEditorSlot } from './overlayTable.tsx';
+import { PageSummary } from './summary/PageSummary.tsx';
 import { readUrlParams } from './urlParams.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
 
@@ -81,6 +82,9 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
       <FillPromptContext value={fill}>
         <LazyMotion features={loadMotion} strict>
           <MotionConfig reducedMotion="user">
+            <ErrorBoundary isBanner>
+              <PageSummary isEmbedded={embed !== undefined} />
+            </ErrorBoundary>
             {switches && (
               <ErrorBoundary isBanner>
                 <UnsafeBanner hasLab={embed === undefined} />

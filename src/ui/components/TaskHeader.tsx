@@ -1,7 +1,9 @@
 /** The header that lessons, challenges and the article's companion share: a title, the state, and the button to leave. */
+
 import type { ComponentProps, ReactNode } from 'react';
 import { useTextForm } from '../core/views/textForm.ts';
 import { CloseButton } from './Button.tsx';
+import { RegionHeading } from './outline/RegionHeading.tsx';
 import styles from './TaskHeader.module.css';
 
 interface TaskHeaderProps extends Omit<ComponentProps<'section'>, 'className' | 'title'> {
@@ -17,6 +19,7 @@ interface TaskHeaderProps extends Omit<ComponentProps<'section'>, 'className' | 
 export function TaskHeader({ prefix, title, state, close, children, ...props }: TaskHeaderProps) {
   return (
     <section className={styles.head} data-form={useTextForm()} {...props}>
+      <RegionHeading region="task" />
       <div className={styles.position}>
         <p className={styles.title}>
           {prefix && <b>{prefix}</b>} <span>{title}</span>

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 /** A multiple-choice question: its letter keys, its labels, and what a screen reader gets, also for Figure 7 as homework. */
+
 import { act, type ComponentProps, type ReactNode, useState } from 'react';
 import { expect, it } from 'vitest';
 import { createStore } from 'zustand/vanilla';
@@ -10,6 +11,7 @@ import { keysOf, lettersOf } from '../../../src/ui/components/question/answerLet
 import { MultipleChoice } from '../../../src/ui/components/question/MultipleChoice.tsx';
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx';
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';
 import type { LessonState } from '../../../src/ui/learn/lessons/player/lessonState.ts';
@@ -18,7 +20,7 @@ import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 // A question reads only these stores.
-const APP = { settings: createStore(() => ({ language: 'en' })), arrangement: createStore(() => ({})) } as unknown as AppServices;
+const APP = { settings: createSettings(undefined), arrangement: createStore(() => ({})) } as unknown as AppServices;
 
 function render(children: ReactNode, app = APP) {
   const page = document.body.appendChild(document.createElement('div'));
@@ -84,13 +86,20 @@ it('leaves the page its own letters unless it has the focus', () => {
   const toggled: string[] = [];
   const arrangement = { dispatch: ({ panel }: { panel: string }) => toggled.push(panel) };
   const overlay = { getState: () => ({ opened: {} }) };
+  const settings = createSettings(undefined);
   // The key I needs only these services.
-  const app = { overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices;
+  const app = { settings, overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices;
   const event = { key: 'i', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
   act(() => void handleShortcut(app, { ...event, target: document.body }));
   expect([toggled, pressed()]).toEqual([['inspector'], []]);
   act(() => void handleShortcut(app, { ...event, target: document.querySelector('button') }));
   expect([toggled, pressed()]).toEqual([['inspector'], ['I 9']]);
+
+  // Without single-key shortcuts, only a question that has the focus takes its letters.
+  settings.getState().setSingleKeyShortcuts(false);
+  for (const key of ['i', 'a']) expect(handleShortcut(app, { ...event, key, target: document.body })).toBe(false);
+  act(() => void handleShortcut(app, { ...event, key: 'b', target: document.querySelector('button') }));
+  expect(pressed()).toContain('B 2');
 });
 
 it.each<[string[], string[], (string | undefined)[]]>([

@@ -1,4 +1,5 @@
 /** The embed's layout, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -6,6 +7,7 @@ import { Bar, FullForm, spacer } from '../../components/bar/Bar.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
 import { useArrangement, useIsStarting, usePageState, useRun, useRunState } from '../../core/hooks.ts';
@@ -80,6 +82,8 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
             (part) =>
               part !== 'console' && (
                 <Area key={part} className={styles.part} data-part={part}>
+                  {part === 'stage' && <RegionHeading region="cluster" />}
+                  {part === 'timeline' && <RegionHeading region="timeline" />}
                   {contents[part]}
                 </Area>
               ),
@@ -87,6 +91,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
         </div>
         {parts.includes('console') && (
           <Area className={styles.part} data-part="console">
+            <RegionHeading region="console" />
             <Console form={isPhone ? 'touch' : undefined} />
           </Area>
         )}
@@ -96,6 +101,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
         {needsPrompt && <HiddenPrompt />}
       </ErrorBoundary>
       <footer>
+        <RegionHeading region="playback" />
         <Bar
           className={styles.bar}
           menuName="morePlayback"

@@ -1,6 +1,7 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
 
 import { Fragment, useLayoutEffect } from 'react';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { ProposedCommand } from '../../components/proposal/ProposedCommand.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { onNextPrompt } from '../../core/actions/onNextPrompt.ts';
@@ -49,7 +50,10 @@ export function OperatorLayout({ isEmbedded }: { readonly isEmbedded: boolean })
           <TaskText isBrief={isTyping} />
           {!isTyping && <Tools />}
         </div>
-        <Area className={areas.console}>{!isStarting && <Console form={isPhone ? 'touch' : undefined} />}</Area>
+        <Area className={areas.console}>
+          <RegionHeading region="console" />
+          {!isStarting && <Console form={isPhone ? 'touch' : undefined} />}
+        </Area>
         <div className={`${areas.picture} ${styles.log}`} data-picture>
           {!isStarting && <LazyPanel panel="memberLog" />}
         </div>

@@ -1,7 +1,9 @@
 /** The banner of an open assignment: its title, how many tasks are done, and a button for the task list. */
+
 import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -23,6 +25,7 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
   return (
     <Banner
       variant="compact"
+      header={<RegionHeading region="assignment" />}
       aria-label={texts.assignment}
       data-region="assignment"
       buttons={

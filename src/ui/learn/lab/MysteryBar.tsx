@@ -5,6 +5,7 @@ import { rulesRemovedBy } from '../../../view/index.ts';
 import { switchVerdictOf } from '../../../workers/index.ts';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -45,6 +46,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
     <Banner
       aria-label={texts.title}
       data-region="mystery"
+      header={<RegionHeading region="task" />}
       buttons={
         <>
           {status === 'open' && <Button onClick={showRules}>{texts.showRules}</Button>}

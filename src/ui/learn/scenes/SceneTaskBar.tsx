@@ -6,6 +6,7 @@ import { useEffect } from 'react';
 import { loadScene, SCENES } from '../../../lessons/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -34,6 +35,7 @@ export function SceneTaskBar({ id, isHidden }: { readonly id: string; readonly i
     <Banner
       aria-label={messages.task}
       data-region="sceneTask"
+      header={<RegionHeading region="task" />}
       buttons={
         <span className={styles.wideOnly}>{pageUrl !== undefined && <CopyLinkButton link={`${pageUrl}?scene=${id}`} />}</span>
       }

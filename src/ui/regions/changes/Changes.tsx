@@ -43,6 +43,7 @@ export const Changes = memo(function Changes({ placeholder }: ChangesProps) {
   const { explanations, outcomes } = useDisclosure();
   return (
     <section className={styles.changes} aria-label={changes.title} data-region="changes">
+      {explanations && outcomes && placeholder && <h2 className="visually-hidden">{changes.title}</h2>}
       {explanations && outcomes && placeholder}
       {explanations && outcomes && (placeholder ? <Now /> : <Rows />)}
     </section>

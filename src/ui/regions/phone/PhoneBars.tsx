@@ -1,7 +1,9 @@
 /** The bars at the bottom of the phone layout: playback controls and the tab bar. */
+
 import { type KeyboardEvent, useRef } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
 import { Bar, spacer } from '../../components/bar/Bar.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useRunState } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -33,6 +35,7 @@ export function PlaybackBar() {
   const hasPlay = drawn.play || !drawn.quickActions;
   return (
     <section className={styles.playback} data-region="transport" aria-label={chrome.playback}>
+      <RegionHeading region="playback" />
       <Bar
         className={styles.items}
         menuName="morePlayback"

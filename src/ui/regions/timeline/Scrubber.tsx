@@ -4,6 +4,7 @@ import { memo, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -131,6 +132,7 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
 
   return (
     <footer className={styles.bar} data-region="timeline" data-form="scrubber">
+      <RegionHeading region="timeline" />
       {offersNote && (
         <IconButton
           icon="mark"

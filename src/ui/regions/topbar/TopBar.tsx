@@ -6,9 +6,11 @@ import { unplacedMembersOf } from '../../../view/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar, type BarItem, FullForm, ShortForm, spacer } from '../../components/bar/Bar.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useFrame, useLanguage, useRecent, useSettings } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
+import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { openRecentRun } from '../../session/replaceRun.ts';
 import { CommandMenu, useCommandItems } from './CommandMenu.tsx';
@@ -66,7 +68,7 @@ export const TopBar = memo(function TopBar({ isCompact = false }: { readonly isC
       ];
   return (
     <header className={styles.bar} data-region="topbar">
-      <h1 className="visually-hidden">etcdscope</h1>
+      <RegionHeading region="topBar" />
       <Bar className={styles.items} menuName="more" items={[...first, ...rest]} />
     </header>
   );
@@ -119,6 +121,7 @@ function useBackToMyRun(isCompact: boolean): BarItem | false {
 }
 
 function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
+  const { titleOf } = useKeyHints();
   const { chrome, persistence, topbar } = useMessages();
   const { open } = useApp().overlay.getState();
   const search = () => open('palette', { query: '' });
@@ -166,7 +169,14 @@ function useTools(): Readonly<Record<'search' | 'share' | 'help', BarItem>> {
       ...priorities,
       menuItems: () => [plainItem('help', chrome.help, help)],
       content: (
-        <IconButton icon="help" kind="quiet" data-action="help" label={chrome.help} title={`${chrome.help} (?)`} onClick={help} />
+        <IconButton
+          icon="help"
+          kind="quiet"
+          data-action="help"
+          label={chrome.help}
+          title={titleOf(chrome.help, '?')}
+          onClick={help}
+        />
       ),
     },
   };

@@ -139,7 +139,7 @@ describe('the command table', { tags: 'long' }, () => {
     const app = createApp();
     const view = () => menuItemsOf('view', english(app)).flatMap(leavesOf);
     for (const { id, choose } of view()) if (id === 'black') choose();
-    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'black']);
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['messageLabels', 'singleKeyShortcuts', 'black']);
     expect(menuItemsOf('view', english(app)).flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['maximize']);
   });
 

@@ -1,6 +1,8 @@
 /** The desktop's left column: the headline, the cluster diagram, and the quick actions. */
+
 import { memo } from 'react';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
+import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
 import { isListShown } from '../../../core/arrangement/arrange.ts';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
@@ -39,6 +41,7 @@ export const ClusterColumn = memo(function ClusterColumn({ hasHeadline }: { read
       </div>
       {hasActions && (
         <Area className={styles.actions} data-form={actionsForm}>
+          <RegionHeading region="quickActions" />
           <QuickActions form={actionsForm} />
         </Area>
       )}

@@ -1,6 +1,8 @@
 /** The desktop's right column: the chosen view, the console, and the scrubber. */
+
 import { memo, useState } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
@@ -16,12 +18,14 @@ export const DataColumn = memo(function DataColumn() {
   const layout = useArrangement((shown) => shown.desktop);
   const drawn = useDrawn();
   const hasLanes = layout.column === 'timeline';
+  const hasLog = (layout.column === 'log' || layout.column === 'largeLog') && layout.panels !== 'instead';
   // A stop gives the Store the width that its keys need.
   const isResizable = layout.grid === 'columns' && (drawn.quickActions || !isStoreColumn(layout.column));
   return (
     <div className={styles.column}>
       {isResizable && <ResizeHandle region="column" side="left" />}
       <div className={styles.regions}>
+        {layout.column !== undefined && layout.column !== 'console' && <RegionHeading region={hasLog ? 'log' : 'view'} />}
         <ErrorBoundary>{layout.column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
         <ConsoleArea />
       </div>
@@ -58,6 +62,7 @@ const ConsoleArea = memo(function ConsoleArea() {
       // A maximized region hides the console, but the prompt can still be given the focus.
       onFocusCapture={() => isCovered && arrangement.dispatch({ type: 'set', maximized: undefined })}
     >
+      <RegionHeading region="console" />
       {isOpen && !fillsColumn && !isCovered && <ResizeHandle region="console" side="top" />}
       <Console form="column" />
     </Area>

@@ -1,7 +1,9 @@
 /** The right column above the console: the tabs, the chosen view, and the open panels below it or in its place. */
+
 import { memo, useState } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
+import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { ToolsSlot, ViewHeader } from '../../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { type DesktopLayout, isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
@@ -78,6 +80,7 @@ function DataArea({ hasLegend }: { readonly hasLegend: boolean }) {
     <>
       <div className={styles.logLegend}>{hasLegend && !isSimplified(drawn) && <Legend />}</div>
       <Area className={styles.data}>
+        <RegionHeading region="data" />
         <DataTable />
       </Area>
     </>

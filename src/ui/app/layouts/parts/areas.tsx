@@ -1,7 +1,9 @@
 /** The parts that several layouts place. */
+
 import type { ComponentProps, ReactNode } from 'react';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { useActivity, useArrangement, useIsStarting, useMentions, useRun, useRunState } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
 import { RegionContext } from '../../../core/useMention.ts';
@@ -45,6 +47,7 @@ export function StageArea({ children }: { readonly children: ReactNode }) {
   const hasFailed = useRunState(({ phase }) => phase === 'failed');
   return (
     <Area region="stage" className={styles.stage} inert={isStarting} hidden={isStarting && hasFailed}>
+      <RegionHeading region="cluster" />
       {!(preVote && checkQuorum) && !isInLesson && (
         <div className={styles.kind}>
           <LazyKindLabel />

@@ -1,8 +1,10 @@
 /**
  * The phone, in portrait and in landscape: one tab at a time. All grids have the same elements, which keep their focus and state.
  */
+
 import { memo, useState } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useHasChallenge, useIsStarting, usePageState } from '../../../core/hooks.ts';
@@ -135,6 +137,7 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
         )}
       </Area>
       <Area className={styles.actions}>
+        {hasActions && <RegionHeading region="quickActions" />}
         {hasActions && <QuickActions form="tiles" />}
         {isStep && <LessonNavigation />}
       </Area>
@@ -143,6 +146,7 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
       </div>
       {view !== 'console' && (
         <Area className={styles.console} hidden={!hasConsole}>
+          <RegionHeading region="console" />
           <Console form="touch" />
         </Area>
       )}
@@ -165,6 +169,7 @@ function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
       </ErrorBoundary>
       {hasData && (
         <Area className={styles.data}>
+          <RegionHeading region="data" />
           <DataTable isTouch />
         </Area>
       )}

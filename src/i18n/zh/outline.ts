@@ -1,0 +1,50 @@
+/** Chinese messages of the page's outline for screen readers and keyboards. */
+import type { outline as english } from '../en/outline.ts';
+
+export const outline: typeof english = {
+  summary: '页面概要',
+  about: '本页面模拟一个 etcd 集群，展示各节点如何通过 Raft 就数据达成一致。',
+  members: (count) => `集群有 ${count} 个节点。`,
+  state: (facts) => `${facts.join('；')}。`,
+  withheld: '集群的状态可能透露答案，暂时隐藏。',
+  playback: {
+    playing: '模拟正在播放。',
+    paused: '模拟已暂停。',
+    waiting: '模拟会在你第一次操作时开始。',
+    past: '页面显示的是模拟中较早的时刻。',
+  },
+  advice: {
+    free: '初学 etcd 可以从入门课开始。也可以在终端输入命令（如 put color blue），或用快捷操作制造故障。',
+    lesson: '当前在课程中。请阅读“任务”标题下的文字，再用那里的按钮继续。',
+    task: '请阅读“任务”标题下的文字，并按要求操作。',
+    challenge: '当前在挑战中。请阅读“任务”标题下的目标，再操作集群来达成它。',
+    drill: '当前在故障演练中。请阅读“任务”标题下的故障描述，再借助终端和服务日志修复集群。',
+    homework: '已打开一份作业。可在“作业”标题下选择任务和交作业。',
+    embed: '这是嵌入视图，只包含页面的一部分，播放控制在最后。',
+  },
+  consoleKey: '按斜杠键进入终端，按 Esc 离开。',
+  searchKey: '按 Ctrl+K（Mac 上是 Command+K）可搜索所有操作。',
+  skipLinks: '跳转链接',
+  skipTo: {
+    task: '跳到任务',
+    assignment: '跳到作业',
+    cluster: '跳到集群',
+    quickActions: '跳到快捷操作',
+    log: '跳到日志和数据',
+    view: '跳到视图',
+    console: '跳到终端',
+  },
+  headings: {
+    topBar: '顶栏',
+    task: '任务',
+    assignment: '作业',
+    cluster: '集群',
+    quickActions: '快捷操作',
+    log: '日志和数据',
+    view: '视图',
+    data: '数据',
+    console: '终端',
+    timeline: '时间线',
+    playback: '播放控制',
+  },
+};
