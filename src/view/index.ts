@@ -190,7 +190,16 @@ export { type DiscardedEntries, discardedEntries } from './selectors/discardedEn
 export { internalRuns } from './selectors/internalRuns.ts';
 export { type LeaseCountdown, leaseCountdownsOf } from './selectors/leaseCountdowns.ts';
 export type { LeaderMarkStyle, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
-export { fillAt, leaderMarkOf, logGrid, logWindow, newestIndex, type TermRun, termRuns } from './selectors/logGrid.ts';
+export {
+  fillAt,
+  groupMembers,
+  leaderMarkOf,
+  logGrid,
+  logWindow,
+  newestIndex,
+  type TermRun,
+  termRuns,
+} from './selectors/logGrid.ts';
 export { lostWriteOf } from './selectors/lostWrite.ts';
 export { type MiniCell, type MiniLogData, miniLogOf } from './selectors/miniLog.ts';
 export { statedNetworkOf } from './selectors/statedNetwork.ts';

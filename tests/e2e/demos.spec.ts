@@ -82,7 +82,7 @@ test('the first demo: the majority’s write overwrites the old leader’s', asy
   for (let i = 0; i < 2; i++) await typeLine(page, next());
   await press(page, next());
   await whileFastForwarding(page, () => expect(values(page).filter({ hasText: /=yellow$/ })).toHaveCount(3));
-  const blue = page.locator('td[data-index][aria-label*="blue"]');
+  const blue = page.locator('td[data-index]', { hasText: 'blue' });
   await expect(blue).toHaveCount(2);
   await press(page, next());
   await whileFastForwarding(page, () => expect(values(page)).toHaveText(Array(5).fill('color=yellow')));

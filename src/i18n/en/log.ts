@@ -10,12 +10,11 @@ export const log = {
   zoomOut: 'Zoom out: show more entries',
   progress: 'nextIndex and matchIndex',
   member: 'Member',
+  /** The header of the second column while it only says which members are down. */
+  status: 'Status',
   moreEntries: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,
   commitLabel: 'commit index',
-  /** The accessible name of a row. A member that is down has no commit index. */
-  row: (name: string, role: string, commitIndex: number | undefined) =>
-    commitIndex === undefined ? `${name}, ${role}` : `${name}, ${role}, commit index ${commitIndex}`,
   /** Beside a cell's term. */
   notes: { conflict: 'conflict', notApplied: 'not applied' },
   index: (index: number) => `Index ${index}`,
@@ -59,7 +58,6 @@ export const log = {
   },
   /** Chinese needs the cause, because its word for a member that is down also means a crash. */
   down: (_stopLabel?: string): string => 'down',
-  leaderMark: { current: 'leader', stale: 'stale leader' },
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,
     put: (key: string, value: string) => `put ${key} ${value}`,
@@ -81,6 +79,13 @@ export const log = {
     disk: (name: string) => `persisted on ${name}`,
     committed: (name: string) => `committed on ${name}`,
     applied: (name: string) => `applied on ${name}`,
+  },
+  /** The same for screen readers, which cannot compare the cell with the commit bar. */
+  commitment: {
+    memory: (name: string) => `in memory on ${name}, not yet persisted, and not known there to be committed`,
+    disk: (name: string) => `persisted on ${name}, which does not know it to be committed`,
+    committed: (name: string) => `committed on ${name}, not yet applied`,
+    applied: (name: string) => `committed and applied on ${name}`,
   },
   madeRevision: (revision: number) => `revision ${revision}`,
   changedNothing: 'no key changed',

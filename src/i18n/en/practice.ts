@@ -50,6 +50,7 @@ export const practice = {
   arrives,
   votes: 'votes received',
   empty: 'empty',
+  fromIndex: (index: number) => `from index ${index}: `,
   termsOf: (name: string) => `${name}: the term at each index`,
   acknowledges: (index: number) => `It answers a request with your entries up to index\u00a0${index}.`,
 

@@ -78,6 +78,12 @@ export const stage = {
   commitIndex: (commit: number) => `commit index ${commit}`,
   /** A stopped member has only the log on its disk. It relearns the commit index after a restart. */
   lastIndexOnDisk: (last: number) => `last index ${last} on disk`,
+  timerLeft: (percent: number) => `${percent}% of its election timeout left`,
+  heardFrom: (count: number, total: number) => `recently heard from ${count} of ${plural(total, 'other voter')}`,
+  lastTerm: (term: number) => `last entry from term ${term}`,
+  /** The side of a partition that a member is on. */
+  group: (label: string) => `group ${label}`,
+  pendingValue: (value: string) => `a put of ${value} is pending in its log`,
   memberValue: (key: string, value: string | undefined) => (value === undefined ? `${key} not set` : `${key} is ${value}`),
   memberHelp: 'Press Enter to open its menu. Arrow keys move between members.',
   earlierCalls: (count: number) => (count === 1 ? '1 earlier request' : `${count} earlier requests`),
@@ -100,12 +106,15 @@ export const stage = {
     more: (count: number) => `${count} more`,
   },
 
-  linkOpen: (a: string, b: string) => `Link ${a}–${b}, connected. Press to cut`,
-  linkCut: (a: string, b: string) => `Link ${a}–${b}, cut. Press to heal`,
+  linkOpen: (a: string, b: string) => `Link ${a}–${b}, connected`,
+  linkCut: (a: string, b: string) => `Link ${a}–${b}, cut`,
   /** `ms` is the latency in the other direction, or undefined if it is normal. */
   linkCutOneWay: (from: string, to: string, ms?: number) =>
-    `Link ${from}–${to}${ms === undefined ? '' : `, slow (${ms} ms)`}: ${from} cannot reach ${to}. Press to heal`,
-  linkSlow: (a: string, b: string, ms: number) => `Link ${a}–${b}, slow: ${ms} ms. Press to cut`,
+    `Link ${from}–${to}${ms === undefined ? '' : `, slow (${ms} ms)`}: ${from} cannot reach ${to}`,
+  linkSlow: (a: string, b: string, ms: number) => `Link ${a}–${b}, slow: ${ms} ms`,
+  linkLatency: (ms: number) => `latency ${ms} ms`,
+  linkLatencyOneWay: (from: string, to: string, ms: number) => `latency ${ms} ms from ${from} to ${to}`,
+  pressLink: { cut: (link: string) => `${link}. Press to cut`, heal: (link: string) => `${link}. Press to heal` },
   linkHelp: 'Press M to cut one direction or add latency. Arrow keys move between links.',
   linkMore: 'Cut one direction or add latency …',
   messageFaults: {
@@ -183,6 +192,7 @@ export const stage = {
     full: 'The limit is nine members',
     gone: 'No longer applies',
   },
+  clientAt: (name: string) => `at ${name}`,
   clientCount: (count: number) => plural(count, 'client'),
   moreClients: (count: number) => plural(count, 'more client'),
   clientIsolated: 'cut off',

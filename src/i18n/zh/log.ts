@@ -13,11 +13,10 @@ export const log: typeof english = {
   zoomOut: '缩小：显示更多条目',
   progress: 'nextIndex 和 matchIndex',
   member: '节点',
+  status: '状态',
   moreEntries: (more) => `还有 ${more} 条`,
   committedTo: (index) => `已提交到 ${index}`,
   commitLabel: 'commit index',
-  row: (name, role, commitIndex) =>
-    commitIndex === undefined ? `${name}，${role}` : `${name}，${role}，commit index ${commitIndex}`,
   notes: { conflict: '冲突', notApplied: '未应用' },
   index: (index) => `索引 ${index}`,
   scroll: '滚动日志',
@@ -55,7 +54,6 @@ export const log: typeof english = {
     preCandidate: 'PreCand.',
   },
   down: (stopLabel) => (stopLabel === undefined ? '宕机' : (STOP_LABELS[stopLabel] ?? '已退出')),
-  leaderMark: { current: 'Leader', stale: '旧 Leader' },
   entry: {
     noop: (term) => `空条目（no-op），由任期 ${term} 的新 Leader 写入`,
     put: (key, value) => `put ${key} ${value}`,
@@ -77,6 +75,12 @@ export const log: typeof english = {
     disk: (name) => `在 ${name} 上已落盘`,
     committed: (name) => `在 ${name} 上已提交`,
     applied: (name) => `在 ${name} 上已应用`,
+  },
+  commitment: {
+    memory: (name) => `在 ${name} 上尚未落盘，${name} 不知道它是否已提交`,
+    disk: (name) => `在 ${name} 上已落盘，${name} 不知道它是否已提交`,
+    committed: (name) => `在 ${name} 上已提交，尚未应用`,
+    applied: (name) => `在 ${name} 上已提交并应用`,
   },
   madeRevision: (revision) => `revision ${revision}`,
   changedNothing: '未修改任何 key',

@@ -44,6 +44,7 @@ export const practice: typeof english = {
   },
   votes: '已得选票',
   empty: '空',
+  fromIndex: (index) => `从索引 ${index} 开始：`,
   termsOf: (name) => `${name}：各索引处条目的任期`,
   acknowledges: (index) => `这条响应对应的请求把日志复制到索引 ${index}。`,
 

@@ -26,6 +26,8 @@ export interface DataColumn {
   readonly state: 'running' | 'down' | 'wiped' | 'notStarted';
   /** Why it is down, unless it has crashed. */
   readonly stopLabel?: string | undefined;
+  /** The label of its side of a partition; '' = none. */
+  readonly group: string;
   /** A partition separates it from the previous column. */
   readonly isWalled: boolean;
 }
@@ -72,7 +74,9 @@ export function dataTable(frame: Frame, maxRows: number, keyInQuestion: string |
   const otherKeys = keyCount(newest) - keys.filter(exists).length + otherDiffering.filter((key) => !exists(key)).length;
   const isComparable = running.length > 1 && (!hasBusyClients(frame) || frame.oldData.length > 0);
   return {
-    columns: groups.flatMap((group, at) => group.members.map((member, place) => columnOf(member, at > 0 && place === 0))),
+    columns: groups.flatMap((group, at) =>
+      group.members.map((member, place) => columnOf(member, group.label, at > 0 && place === 0)),
+    ),
     rows: keys.map((key) => ({
       key,
       isInQuestion: key === keyInQuestion,
@@ -113,8 +117,15 @@ function distinctStores(stores: readonly AppliedStore[]): readonly AppliedStore[
   return stores.filter((store, at) => stores.findIndex((other) => isSame(store, other)) === at);
 }
 
-function columnOf(member: MemberFrame, isWalled: boolean): DataColumn {
-  return { member: member.ordinal, name: member.name, state: stateOf(member), stopLabel: stopLabelOf(member)?.type, isWalled };
+function columnOf(member: MemberFrame, group: string, isWalled: boolean): DataColumn {
+  return {
+    member: member.ordinal,
+    name: member.name,
+    state: stateOf(member),
+    stopLabel: stopLabelOf(member)?.type,
+    group,
+    isWalled,
+  };
 }
 
 function stateOf({ health, isWiped, hasStarted }: MemberFrame): DataColumn['state'] {

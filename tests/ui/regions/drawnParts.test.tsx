@@ -189,6 +189,14 @@ test('latencies and the elapsed time are drawn only on request', () => {
   ]);
 });
 
+test('a latency that is drawn is also in the name of its link, and in the text version', () => {
+  const nameOfLink = (page: Element) => page.querySelector('[data-link="1-3"]')?.getAttribute('aria-label');
+  expect(nameOfLink(render(open(2_380)))).toBe('Link n1–n3, connected. Press to cut');
+  const page = render(open(2_380, ['links', 'latencies']));
+  expect(nameOfLink(page)).toBe('Link n1–n3, connected, latency 30 ms. Press to cut');
+  expect(textsOf(page, '[data-region="stage"] li')).toContain('Link n1–n2, connected, latency 10 ms');
+});
+
 test.each([
   [2_310, '10 ms since the put was sent'],
   [2_380, 'The put took 24 ms'],

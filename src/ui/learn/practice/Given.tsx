@@ -132,14 +132,24 @@ interface LogRowProps {
 }
 
 function LogRow({ name, first, terms, columns }: LogRowProps) {
+  const texts = useMessages().practice;
   return (
     <LogTable
-      aria-label={useMessages().practice.termsOf(name)}
+      aria-label={texts.termsOf(name)}
       names={[name]}
       columns={columns}
       renderCell={({ index }) => {
         const term = terms[index - first];
-        return term && <Entry term={term}>{term}</Entry>;
+        // A screen reader skips the empty cells before the first entry when it reads the row as a line.
+        const saysIndex = first > 1 && index === first;
+        return (
+          term && (
+            <Entry term={term}>
+              {saysIndex && <span className="visually-hidden">{texts.fromIndex(first)}</span>}
+              {term}
+            </Entry>
+          )
+        );
       }}
     />
   );

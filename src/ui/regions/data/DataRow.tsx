@@ -27,10 +27,12 @@ export const DataRow = memo(function DataRow({ row, position, columns, keyChars,
   const app = useApp();
   const messages = useMessages();
   const key = replaceControlChars(row.key);
+  const shownKey = LOCK_KEY.test(row.key) ? keyEnds(row.key, keyChars) : keyTail(row.key, keyChars);
   return (
     <tr className={styles.row} data-key={row.key} data-is-in-question={row.isInQuestion || undefined}>
       <th scope="row" className={styles.key} title={key} translate="no">
-        {LOCK_KEY.test(row.key) ? keyEnds(row.key, keyChars) : keyTail(row.key, keyChars)}
+        <span aria-hidden={shownKey !== key || undefined}>{shownKey}</span>
+        {shownKey !== key && <span className="visually-hidden">{key}</span>}
       </th>
       {columns.map((column, at) => {
         const cell = row.cells[at];

@@ -115,9 +115,11 @@ function Heading({ otherKeys, differingOtherKeys, isWide }: HeadingProps) {
 }
 
 function MemberHeader({ column }: { readonly column: DataColumn }) {
+  const { stage } = useMessages();
   return (
     <th scope="col" className={styles.member} data-state={column.state} data-walled={column.isWalled || undefined}>
       {column.name}
+      {column.group !== '' && <span className="visually-hidden">{stage.comma + stage.group(column.group)}</span>}
     </th>
   );
 }

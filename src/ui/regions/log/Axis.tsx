@@ -6,18 +6,22 @@ import { GAP, labelStep } from './layout.ts';
 import type { MemberRowProps } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 
-type AxisProps = Pick<MemberRowProps, 'layout' | 'hasCommitIndexes' | 'keyOffset' | 'isStreaming'>;
+type AxisProps = Pick<MemberRowProps, 'layout' | 'hasCommitIndexes' | 'keyOffset' | 'isStreaming' | 'isDescribed'>;
 
-export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming }: AxisProps) {
+export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming, isDescribed }: AxisProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const marks = useMarks(() => layout.columns.map((_, at) => `entry ${layout.first + at}` as const));
   return (
     <thead>
       <tr className={styles.axis}>
-        <th scope="col" colSpan={2} className={styles.corner} style={{ width: layout.cellsAt }}>
-          <span className="visually-hidden">{messages.log.member}</span>
+        {/* Chromium ignores the colspan of a flex item, and would give each cell the header of the next. */}
+        <th scope="col" className="visually-hidden">
+          {messages.log.member}
+        </th>
+        <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
           {hasCommitIndexes ? messages.log.commitLabel : <span aria-hidden="true">{drawn.notes && messages.log.indexLabel}</span>}
+          {!hasCommitIndexes && <span className="visually-hidden">{messages.log.status}</span>}
         </th>
         {layout.columns.map((column, at) => {
           const index = layout.first + at;
@@ -29,11 +33,11 @@ export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming }: AxisP
               key={index - keyOffset}
               scope="col"
               aria-colindex={isStreaming ? undefined : index}
-              aria-label={isStreaming || isFold ? undefined : messages.log.index(index)}
               className={styles.index}
               style={{ width: column.width - GAP }}
             >
               {label && marks.includes(`entry ${index}`) ? <b data-mentioned>{label}</b> : label}
+              {isDescribed && !label && <span className="visually-hidden">{index}</span>}
             </th>
           );
         })}

@@ -55,11 +55,13 @@ interface LogCellProps {
   readonly motion: CellMotion | undefined;
   /** Entries pass through this element (`useKeyOffset`), so it leaves out the attributes that would change with each. */
   readonly isStreaming: boolean;
+  /** It has a description for screen readers, in place of its visible text. */
+  readonly isDescribed: boolean;
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming } = props;
+  const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming, isDescribed } = props;
   const drawn = useDrawn();
   const messages = useMessages();
   const foldsEntries = column.foldsFrom !== undefined && (cell.term !== 0 || cell.compacted !== 'no');
@@ -76,11 +78,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       data-follows-mark={props.followsMark || undefined}
       data-overwrites={motion?.overwritten && true}
       data-related={highlighted || undefined}
-      {...(!isStreaming && {
-        'aria-colindex': cell.index,
-        'aria-label': foldsEntries ? undefined : describeCell(messages, name, cell, drawn),
-        'data-index': cell.index,
-      })}
+      {...(!isStreaming && { 'aria-colindex': cell.index, 'data-index': cell.index })}
       {...lookAttributes(cell, column.chars)}
     >
       {foldsEntries ? (
@@ -92,8 +90,10 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           chars={column.chars}
           isNamed={column.isNamed === true}
           slidesIn={motion !== undefined}
+          isDescribed={isDescribed}
         />
       )}
+      {isDescribed && !foldsEntries && <span className="visually-hidden">{describeCell(messages, name, cell, drawn)}</span>}
       {motion?.overwritten && <OverwrittenEntry key={-motion.overwritten.term} cell={motion.overwritten} chars={column.chars} />}
     </td>
   );
@@ -181,9 +181,11 @@ function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: Ce
 interface CellContentProps extends CellProps {
   readonly isNamed?: boolean;
   readonly slidesIn?: boolean;
+  /** Screen readers get the cell's description instead. */
+  readonly isDescribed?: boolean;
 }
 
-function CellContent({ cell, chars, isNamed = false, slidesIn = false }: CellContentProps) {
+function CellContent({ cell, chars, isNamed = false, slidesIn = false, isDescribed = false }: CellContentProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const { termLabel, notes } = messages.log;
@@ -208,14 +210,10 @@ function CellContent({ cell, chars, isNamed = false, slidesIn = false }: CellCon
         <span className={styles.text}>{cellText(messages, cell, chars)}</span>
       </>
     );
-  if (!slidesIn)
-    return (
-      <span className={styles.entry} translate="no">
-        {content}
-      </span>
-    );
+  const attributes = { className: styles.entry, translate: 'no', 'aria-hidden': isDescribed || undefined } as const;
+  if (!slidesIn) return <span {...attributes}>{content}</span>;
   return (
-    <m.span className={styles.entry} translate="no" animate={SLIDE_IN} transition={CHANGE_TRANSITION}>
+    <m.span {...attributes} animate={SLIDE_IN} transition={CHANGE_TRANSITION}>
       {content}
     </m.span>
   );
@@ -252,25 +250,34 @@ export function describeFill(
   { fill, kind, revision }: Pick<Cell, 'fill' | 'kind' | 'revision'>,
 ): string {
   if (fill === undefined) return '';
-  const text = log.fill[fill](name);
-  if (fill !== 'applied') return text;
-  if (revision > 0) return `${text} · ${log.madeRevision(revision)}`;
-  return kind === 'put' || kind === 'delete' || kind === 'txn' ? `${text} · ${log.changedNothing}` : text;
+  return [log.fill[fill](name), describeEffect(log, { fill, kind, revision })].filter(Boolean).join(' · ');
 }
 
-/** The accessible label of a cell. */
+function describeEffect(
+  log: Messages['log'],
+  { fill, kind, revision }: Pick<Cell, 'fill' | 'kind' | 'revision'>,
+): string | undefined {
+  if (fill !== 'applied') return undefined;
+  if (revision > 0) return log.madeRevision(revision);
+  return kind === 'put' || kind === 'delete' || kind === 'txn' ? log.changedNothing : undefined;
+}
+
+/** The text of a cell for screen readers. Commas separate its parts, because a middle dot would be spoken. */
 export function describeCell(messages: Messages, name: string, cell: Cell, drawn: Drawn = DEFAULT_DRAWN): string {
-  if (cell.compacted !== 'no') return messages.log.compacted(name, cell.index, cell.snapshot);
-  if (cell.fill === undefined) return messages.log.absent(name, cell.index);
+  const { log, stage } = messages;
+  if (cell.compacted !== 'no') return log.compacted(name, cell.index, cell.snapshot);
+  if (cell.fill === undefined) return log.absent(name, cell.index);
   const parts = [
+    log.index(cell.index),
+    drawn.terms && stage.term(cell.term),
     cell.lock && cellText(messages, cell, 0),
     (drawn.internalEntries || isWrite(cell)) &&
-      (cell.kind === 'noop' && !drawn.terms ? messages.log.short.noop : describeEntry(messages, cell)),
-    drawn.terms ? messages.log.position(cell.term, cell.index) : messages.log.index(cell.index),
-    drawn.commit && (drawn.storeDetails ? describeFill(messages, name, cell) : messages.log.fill[cell.fill](name)),
+      (cell.kind === 'noop' && !drawn.terms ? log.short.noop : describeEntry(messages, cell)),
+    drawn.commit && log.commitment[cell.fill](name),
+    drawn.commit && drawn.storeDetails && describeEffect(log, cell),
     drawn.terms && describeConflict(messages, cell),
   ];
-  return parts.filter(Boolean).join(' · ');
+  return parts.filter(Boolean).join(stage.comma);
 }
 
 /** Says how the entry disagrees with the committed log, if it does. */

@@ -1,5 +1,6 @@
 /** One member's row of the replicated log: its name, its role, its commit index and its cells. */
 import type { ReactNode } from 'react';
+import type { Messages } from '../../../i18n/index.ts';
 import type { LogRow } from '../../../view/index.ts';
 import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -8,6 +9,7 @@ import type { TargetId } from '../../core/stores/mentions.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useMarks, useMention, useNamed } from '../../core/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
+import type { Drawn } from '../../core/views/drawnParts.ts';
 import { CommitMarker } from './CommitMarker.tsx';
 import { DiscardedCell } from './DiscardedCell.tsx';
 import type { CellPosition } from './gridNavigation.ts';
@@ -20,7 +22,7 @@ import { commitX, useRowMotion } from './rowMotion.ts';
 
 export function MemberRow(props: MemberRowProps) {
   const { row, layout, walled, phone, tabbable, highlighted, selected, markers, animates, keyOffset, isStreaming } = props;
-  const { hasCommitIndexes } = props;
+  const { group, hasCommitIndexes, isDescribed } = props;
   const messages = useMessages();
   const { selection } = useApp();
   const isThisMember = (item: Selectable | undefined) => item?.type === 'member' && item.member === row.member;
@@ -42,7 +44,6 @@ export function MemberRow(props: MemberRowProps) {
   return (
     <tr
       className={styles.row}
-      aria-label={drawn.roles && drawn.commit ? messages.log.row(row.name, role, row.commitIndex) : row.name}
       data-member-row={row.member}
       data-down={row.commitIndex === undefined || undefined}
       data-health={row.health}
@@ -65,11 +66,14 @@ export function MemberRow(props: MemberRowProps) {
         >
           <b data-mentioned={isMarked}>{row.name}</b>
           <LeaderIcon leaderMark={row.leaderMark} term={row.term} />
-          {row.leaderMark !== 'none' && <span className="visually-hidden">{messages.log.leaderMark[row.leaderMark]}</span>}
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
-          {row.membership !== 'voter' && <span className="visually-hidden">{messages.log.membership[row.membership]}</span>}
-          {phone && drawn.notes && <small className={styles.role}>{role}</small>}
+          {phone && drawn.notes && (
+            <small className={styles.role} aria-hidden="true">
+              {role}
+            </small>
+          )}
         </button>
+        <span className="visually-hidden">{describeRow(row, group, messages, drawn)}</span>
         {markers}
       </th>
       <td className={styles.commit} style={{ width: layout.commitWidth }} data-commit>
@@ -89,6 +93,7 @@ export function MemberRow(props: MemberRowProps) {
             <LogCell
               key={cell.index - keyOffset}
               isStreaming={isStreaming}
+              isDescribed={isDescribed}
               cell={cell}
               member={row.member}
               name={row.name}
@@ -113,12 +118,16 @@ export interface MemberRowProps {
   readonly layout: LogLayout;
   /** A partition separates it from the row above. */
   readonly walled: boolean;
+  /** The label of its side of a partition; '' = none. */
+  readonly group: string;
   readonly phone: boolean;
   readonly hasCommitIndexes: boolean;
   readonly animates: boolean;
   /** See `useKeyOffset`. */
   readonly keyOffset: number;
   readonly isStreaming: boolean;
+  /** Its cells and their indexes have descriptions for screen readers. */
+  readonly isDescribed: boolean;
   readonly tabbable: CellPosition | undefined;
   readonly highlighted: Highlight;
   /** The selected entry. */
@@ -127,7 +136,18 @@ export interface MemberRowProps {
   readonly markers: ReactNode;
 }
 
-function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): string {
+/** Follows the member's name for screen readers. */
+function describeRow(row: LogRow, group: string, { log, stage }: Messages, drawn: Drawn): string {
+  const unabbreviated = { ...log, roles: { ...log.roles, ...stage.role } };
+  const parts = [
+    (drawn.roles || row.membership !== 'voter') && roleOf(row, unabbreviated),
+    drawn.commit && row.commitIndex !== undefined && stage.commitIndex(row.commitIndex),
+    group !== '' && stage.group(group),
+  ];
+  return parts.filter(Boolean).join(stage.comma);
+}
+
+function roleOf(row: LogRow, messages: Messages['log']): string {
   if (row.membership !== 'voter') return messages.membership[row.membership];
   if (row.catchingUp !== undefined) return messages.catchingUp;
   if (row.health !== 'up') return messages.down(row.stopLabel);

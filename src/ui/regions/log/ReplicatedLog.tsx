@@ -115,6 +115,8 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
   const isScrubbing = useIsScrubbing();
   // A user who works with the cells needs each to keep its entry.
   const isStreaming = (isScrubbing && overflows) || (isBusy && active === undefined && tip === undefined);
+  // Hidden text is laid out too, and nobody can listen to it at these speeds.
+  const isDescribed = !isScrubbing && !isStreaming;
   const keyOffset = useKeyOffset(layout.first, isStreaming);
   const wantsFocus = useRef(false);
   const hasFocus = useRef(false);
@@ -319,7 +321,13 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
             if (Math.abs(shift) > 2) scrollTo(grid.last + Math.sign(shift));
           }}
         >
-          <Axis layout={layout} hasCommitIndexes={hasCommitIndexes} keyOffset={keyOffset} isStreaming={isStreaming} />
+          <Axis
+            layout={layout}
+            hasCommitIndexes={hasCommitIndexes}
+            keyOffset={keyOffset}
+            isStreaming={isStreaming}
+            isDescribed={isDescribed}
+          />
           <DrawnContext value={drawnInRows}>
             {grid.groups.map((group, at) => (
               <tbody
@@ -334,11 +342,13 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
                     row={row}
                     layout={layout}
                     walled={at > 0 && position === 0}
+                    group={group.label}
                     phone={phone}
                     hasCommitIndexes={hasCommitIndexes}
                     animates={animates}
                     keyOffset={keyOffset}
                     isStreaming={isStreaming}
+                    isDescribed={isDescribed}
                     tabbable={tabbable}
                     highlighted={highlighted}
                     selected={selected}

@@ -201,8 +201,10 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
     const next = shown.drawnFrame();
     const { playing, isScrubbing } = shown.state();
     if (isScrubbing || (playing && nowMs - described.current.atMs < SCREEN_READER_INTERVAL_MS)) return;
-    // Besides the discrete state, it has the leases' countdowns and the number of messages.
-    if (state === described.current.state && next.leases.length === 0 && next.flights.length === frame.flights.length) return;
+    // Besides the discrete state, it has the leases' countdowns, the number of messages and, while paused, the rings.
+    const isSameState =
+      state === described.current.state && next.leases.length === 0 && next.flights.length === frame.flights.length;
+    if (isSameState && (playing || next.time === frame.time)) return;
     described.current = { state, atMs: nowMs };
     setFrame(next);
   });
@@ -211,6 +213,7 @@ const A11yDescription = memo(function A11yDescription({ past }: { readonly past:
       frame={frame}
       past={past}
       followedKey={useShownKey()}
+      hasRings={!useRunState((state) => state.playing)}
       sites={useSites()}
       clients={useRunState(({ annotations }) => annotations.clients)}
     />

@@ -1,5 +1,5 @@
 /**
- * A visually hidden text version of the stage for screen readers and tests: members, the network's shape, slow links, islands,
+ * A visually hidden text version of the stage for screen readers and tests: members, the network's shape, labelled links, islands,
  * calls and message count.
  */
 
@@ -8,42 +8,37 @@ import { formatNetwork } from '../../../i18n/index.ts';
 import {
   appliedValue,
   catchUp,
-  cutState,
   type Frame,
-  idleState,
   islandAbility,
   isPaused,
   isPresent,
   leaseCountdownsOf,
-  linkDelayOf,
-  type MemberFrame,
   membershipStatusOf,
   presentOrdinals,
   statedNetworkOf,
-  stopLabelOf,
   unplacedMembersOf,
-  voteTallyOf,
 } from '../../../view/index.ts';
 import type { RunAnnotations, Site } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { describeCallState } from '../../core/format/describeCall.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import type { Drawn } from '../../core/views/drawnParts.ts';
 import { drawnFlights } from './canvas/drawnFlights.ts';
 import { describeClientFault, describeRequest } from './clients/clientViews.ts';
 import { leaseBars } from './clients/leaseBars.ts';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './links/linkView.ts';
-import { describeMachine } from './members/memberView.ts';
+import { describeMember } from './members/describeMember.ts';
 import { useUnplacedText } from './members/UnplacedMembers.tsx';
-import type { StageMessages } from './menus/menuItems.ts';
+import { type LinkFaults, linkFaults } from './plan/faultTexts.ts';
 
 interface StageA11yProps {
   readonly frame: Frame;
   readonly past: boolean;
   /** The key whose value is listed for each member. */
   readonly followedKey: string;
+  /** It also describes the rings around the members. */
+  readonly hasRings?: boolean;
   readonly clients?: RunAnnotations['clients'];
   /** By ordinal - 1. */
   readonly sites?: readonly Site[];
@@ -52,7 +47,7 @@ interface StageA11yProps {
 /** Only the newest calls are listed individually. */
 const MAX_CALLS = 6;
 
-export function StageA11y({ frame, past, followedKey, clients, sites = [] }: StageA11yProps) {
+export function StageA11y({ frame, past, followedKey, hasRings = false, clients, sites = [] }: StageA11yProps) {
   const allMessages = useMessages();
   const messages = allMessages.stage;
   const disclosure = useDisclosure();
@@ -63,6 +58,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
   const flights = drawnFlights(frame.flights, drawn).length;
   const shape = statedNetworkOf(frame);
   const network = shape && formatNetwork(allMessages, shape);
+  const links = memberPairs(drawn.links ? presentOrdinals(frame) : []).map(([a, b]) => linkFaults(frame, a, b, allMessages, drawn));
   const unplaced = useUnplacedText(unplacedMembersOf(frame));
   return (
     <div className="visually-hidden">
@@ -85,7 +81,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
             data-value={appliedValue(frame, member, followedKey).value ?? ''}
             data-key={followedKey}
           >
-            {describeMember(frame, member, followedKey, messages, drawn)
+            {describeMember({ frame, member, messages, drawn, hasRings }, followedKey)
               .concat(siteNames[member.ordinal - 1] ?? [])
               .join(messages.comma)}
           </li>
@@ -96,12 +92,9 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
             {network.statement} {network.details}
           </li>
         )}
-        {memberPairs(presentOrdinals(frame))
-          .map(([a, b]) => ({ a, b, cut: cutState(frame, a, b), latency: linkDelayOf(frame, a, b) }))
-          .filter(({ latency }) => latency !== undefined)
-          .map((link) => (
-            <li key={`${link.a}-${link.b}`}>{describeLink(link, messages).split(/[.。]/)[0]}</li>
-          ))}
+        {links.filter(isLabelled).map((link) => (
+          <li key={`${link.a}-${link.b}`}>{describeLink(link, messages)}</li>
+        ))}
         {drawn.quorum &&
           explanations &&
           frame.islands.length > 1 &&
@@ -151,44 +144,7 @@ export function StageA11y({ frame, past, followedKey, clients, sites = [] }: Sta
   );
 }
 
-/** The phrases that describe a member. */
-function describeMember(
-  frame: Frame,
-  member: MemberFrame,
-  followedKey: string,
-  messages: StageMessages,
-  drawn: Drawn,
-): readonly string[] {
-  const { name, role, term, health, commitIndex, log } = member;
-  const last = Math.max(0, log.end - 1);
-  const membership = membershipStatusOf(member);
-  const state =
-    health === 'up'
-      ? [
-          drawn.roles && messages.role[role],
-          drawn.terms && messages.term(term),
-          drawn.log && messages.lastIndex(last),
-          drawn.commit && messages.commitIndex(commitIndex),
-        ]
-      : [
-          health === 'stopped' ? messages[stopLabelOf(member)?.type ?? idleState(member)] : messages.threw,
-          drawn.log && messages.lastIndexOnDisk(last),
-        ];
-  const parts = [name, ...state.filter((part) => part !== undefined)];
-  if (membership !== 'voter' && membership !== 'joining') parts.push(messages[membership]); // voter is the default
-  if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
-  parts.push(...describeMachine(frame, member.ordinal, messages));
-  if (drawn.notes && catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
-  const isCampaigning = health === 'up' && (member.role === 'candidate' || member.role === 'preCandidate');
-  const votes = drawn.votes && isCampaigning ? voteTallyOf(frame, member).limiting : undefined;
-  // In a joint configuration, no single number of votes wins.
-  if (votes !== undefined && votes.side === undefined)
-    parts.push(
-      votes.have === 0 && member.role === 'candidate'
-        ? messages.savingVote
-        : messages.votes(votes.have, votes.needed, member.role === 'preCandidate'),
-    );
-  if (drawn.values && health === 'up' && followedKey !== '')
-    parts.push(messages.memberValue(followedKey, appliedValue(frame, member, followedKey).value));
-  return parts;
+/** The network's shape already names the links that are only cut. */
+function isLabelled({ latency, scenarioLatencies, rules }: LinkFaults): boolean {
+  return latency !== undefined || scenarioLatencies !== undefined || rules.length > 0;
 }

@@ -25,6 +25,7 @@ export function Tally({ fontSize }: { readonly fontSize: number }) {
     <g
       className={styles.tally}
       transform={`translate(${round(place.x)} ${round(place.y)})`}
+      aria-hidden
       data-tally={tally.leader}
       data-committed={isCommitted}
       data-hue={termHue(tally.term)}

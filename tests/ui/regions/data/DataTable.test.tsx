@@ -55,7 +55,7 @@ test('keys differ during a partition, and agree after it', async () => {
   await type('fault isolate 2');
   for (const line of ['put color pink', 'put city Oslo', 'del name']) await type(line);
   // The columns follow the log's rows, in which n2 comes last.
-  expect(texts('[data-region="data"] thead [data-walled]')).toEqual(['n2']);
+  expect(texts('[data-region="data"] thead [data-walled]')).toEqual(['n2, group B']);
   expect(rows()).toEqual(['city|Oslo|Oslo|missing', 'color|pink|pink|redold', 'name|no key|no key|etcdold']);
   expect(all('[data-key="color"] button').at(-1)?.getAttribute('aria-label')).toBe('color on n2: red, old');
   expect(texts('[data-other-keys]')).toEqual(['+2 keys, all equal']);
@@ -91,7 +91,8 @@ test('a long key keeps its end, and the key of a lock also its name', async () =
   const { type, texts } = await open();
   await type('put /cron/jobs/nightly/backup-database 1');
   await type('put nightly-backup/27789b76daa80005 1');
-  expect(texts('[data-region="data"] tbody th')).toEqual(['…ghtly/backup-database', 'nightly-backu…daa80005']);
+  expect(texts('[data-region="data"] tbody th [aria-hidden]')).toEqual(['…ghtly/backup-database', 'nightly-backu…daa80005']);
+  expect(texts('[data-region="data"] tbody th .visually-hidden')[0]).toBe('/cron/jobs/nightly/backup-database');
 });
 
 test('the table is one tab stop, and a cell opens its member’s Store at its key', async () => {
@@ -130,13 +131,13 @@ test('internal entries are one cell, which the arrow keys pass over and a click 
   await type('fault stop 1,2,3');
   await type('fault start 1,2,3', 4);
   await type('put a 1');
-  const row = () => texts('[data-member-row="1"] td[data-member]');
+  const row = () => texts('[data-member-row="1"] td[data-member] > :first-child');
   expect(row()).toEqual(['start-up', 'term3no-op', 'internal', 'term3a=1']);
   act(() => all('[data-member-row="1"] td[data-member]').at(-1)?.focus());
   press('ArrowLeft');
   expect(document.activeElement?.textContent).toBe('internal');
   press('ArrowLeft');
-  expect(document.activeElement?.textContent).toBe('term3no-op');
+  expect(document.activeElement?.firstChild?.textContent).toBe('term3no-op');
   act(() => all('[data-member-row="1"] td button').at(-1)?.click());
   expect(row()).toContain('term3attrs');
 });

@@ -1,4 +1,4 @@
-/** The accessible label of a log cell. */
+/** The text of a log cell for screen readers. */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { describeCell } from '../../../../src/ui/regions/log/LogCell.tsx';
@@ -14,14 +14,14 @@ test('an applied entry names the revision it created, or says that no key change
   const shownText = groups[0]?.rows.flatMap(({ name, cells }) =>
     cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)),
   );
-  expect(shownText?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
-    'applied on n1',
-    'applied on n1 · revision 5',
-    'applied on n1 · no key changed',
-    'applied on n1 · no key changed',
-    'applied on n2',
-    'committed on n2',
-    'committed on n2',
-    'committed on n2',
+  expect(shownText?.map((line) => line.split(', ').slice(3).join(', '))).toEqual([
+    'committed and applied on n1',
+    'committed and applied on n1, revision 5',
+    'committed and applied on n1, no key changed',
+    'committed and applied on n1, no key changed',
+    'committed and applied on n2',
+    'committed on n2, not yet applied',
+    'committed on n2, not yet applied',
+    'committed on n2, not yet applied',
   ]);
 });

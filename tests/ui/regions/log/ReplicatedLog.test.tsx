@@ -38,16 +38,17 @@ const cell = (member: number, index: number) => {
 it('labels each cell with its member, its entry and the state of that entry', { tags: 'long' }, () => {
   const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
-  expect(cell(1, highestCommitIndex).textContent).toBe('term2conflictcolor=red');
+  expect(cell(1, highestCommitIndex).querySelector('[aria-hidden]')?.textContent).toBe('term2conflictcolor=red');
   expect({ ...cell(1, highestCommitIndex).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', doomed: 'true' });
   expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
   expect(cell(4, highestCommitIndex).dataset.doomed).toBeUndefined();
-  expect(cell(1, highestCommitIndex).getAttribute('aria-label')).toBe(
-    `put color red · term 2 · index ${highestCommitIndex} · persisted on n1 · conflicts with the committed entry of term 3`,
+  expect(hiddenTextOf(cell(1, highestCommitIndex))).toBe(
+    `Index ${highestCommitIndex}, term 2, put color red, persisted on n1, which does not know it to be committed, conflicts with the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });
 
+const hiddenTextOf = (element: Element | null) => element?.querySelector('.visually-hidden')?.textContent;
 const rowOf = (member: number) => page.querySelector(`[data-member-row="${member}"]`);
 const markerOf = (member: number) => rowOf(member)?.querySelector<HTMLElement>('[data-commit-marker]');
 
@@ -56,7 +57,7 @@ it('prints and marks the commit index of each member, and none for a member that
   const { highestCommitIndex: index } = run.frame();
   const printed = () => [1, 4].map((member) => rowOf(member)?.querySelector('[data-commit]')?.textContent);
   expect(printed()).toEqual([`${index - 1}`, `${index}`]);
-  expect(rowOf(4)?.getAttribute('aria-label')).toBe(`n4, leader, commit index ${index}`);
+  expect(hiddenTextOf(rowOf(4))).toBe(`leader, commit index ${index}, group B`);
   const [behind = 0, ahead = 0] = [1, 4].map((member) => Number.parseFloat(markerOf(member)?.style.left ?? ''));
   expect(ahead - behind).toBeCloseTo(Number.parseFloat(cell(4, index).style.width) + GAP);
   expect([index - 1, index].map((at) => cell(4, at).dataset.settled)).toEqual(['true', undefined]);
@@ -65,7 +66,7 @@ it('prints and marks the commit index of each member, and none for a member that
     await run.advanceTo(run.live() + 1_000);
   });
   expect(printed()).toEqual([`${index - 1}`, 'down']);
-  expect(rowOf(4)?.getAttribute('aria-label')).toBe('n4, down');
+  expect(hiddenTextOf(rowOf(4))).toMatch(/^down(, group B)?$/);
   expect(markerOf(4)).toBeNull();
 });
 

@@ -54,5 +54,5 @@ it('redraws twice a second and leaves the cells in their columns, until one is f
   expect(firstIndex()).toBeGreaterThan(index + 30);
   expect(page.querySelector<HTMLElement>('td[data-member]')).toBe(element);
   await act(async () => element?.focus());
-  expect(document.activeElement?.getAttribute('aria-label')).toContain(`index ${firstIndex()} · applied on n1`);
+  expect(document.activeElement?.textContent).toMatch(new RegExp(`Index ${firstIndex()}, .* applied on n1`));
 });

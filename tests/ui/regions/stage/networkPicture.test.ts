@@ -51,7 +51,7 @@ function problemsOf(frame: Frame, layout: StageLayout, needsWalls = false): stri
     const { cut, walled, arrowAt } = linkView(frame, a, b, {
       network,
       showsControls: false,
-      hasRoles: true,
+      drawn: { roles: true },
       draft: undefined,
       messages: ENGLISH,
     });

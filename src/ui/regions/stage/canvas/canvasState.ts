@@ -104,7 +104,7 @@ export function applyCanvasDelta(state: CanvasState, { flights: delta, ...rest }
 }
 
 /** Rings of the running voters. Candidates get none, because they show their votes instead. */
-function ringsOf(frame: Frame): readonly Ring[] {
+export function ringsOf(frame: Frame): readonly Ring[] {
   // A voter without a machine has the ordinal 0, and is never heard.
   const voters = [...votersOf(frame).map((voter) => voter.ordinal), ...new Array<number>(unplacedMembersOf(frame).voters).fill(0)];
   return frame.members

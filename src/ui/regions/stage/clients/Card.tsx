@@ -13,6 +13,7 @@ import { MarkOutline } from '../members/MarkOutline.tsx';
 import styles from './Card.module.css';
 import { CARD_PADDING, type CardRow, indentOf } from './cardRows.ts';
 import type { ClientCard } from './clientCards.ts';
+import { describeCard } from './describeCard.ts';
 import { UNTRANSLATED } from './EventToken.tsx';
 
 /** The colour behind an event's words reaches this far into the card's padding, px. */
@@ -22,7 +23,7 @@ const PERSON_PATH = 'M8 1.5a3.2 3.2 0 1 0 .01 0ZM2 15a6 6 0 0 1 12 0Z';
 
 export function Card({ card }: { readonly card: ClientCard }) {
   const { view, rows, font } = card;
-  const labels = useMessages().console;
+  const { console: labels, stage } = useMessages();
   const { inspect } = useApp();
   const drawn = useDrawn();
   const hasInspector = useHasInspector() && drawn.panels;
@@ -33,10 +34,11 @@ export function Card({ card }: { readonly card: ClientCard }) {
   const eventRows = view.arrival && view.state === 'event' ? rows.filter(({ kind }) => kind === 'result') : [];
   const isMarked = useMention(`client ${view.ordinal}`);
   const open = () => inspect({ type: 'call', call: view.id });
+  const description = describeCard(view, stage);
   const button = {
     role: 'button',
     tabIndex: 0,
-    'aria-label': `${labels.inspect} ${view.request}`,
+    'aria-label': `${labels.inspect} ${description}`,
     onClick: open,
     onKeyDown: (event: React.KeyboardEvent) => {
       if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -56,7 +58,7 @@ export function Card({ card }: { readonly card: ClientCard }) {
       data-late={view.isLate || undefined}
       data-event={view.arrival && true}
       data-hue={view.arrival && termHue(view.arrival.term)}
-      {...(hasInspector && view.id !== 0 ? button : { 'aria-hidden': true })}
+      {...(hasInspector && view.id !== 0 ? button : { role: 'img', 'aria-label': description })}
     >
       {isMarked && <MarkOutline x={-CARD_PADDING} y={0} width={card.width} height={card.height} rx={7} />}
       <rect className={styles.card} x={-CARD_PADDING} width={round(card.width)} height={card.height} rx={7} />

@@ -1,4 +1,4 @@
-/** Draws the labels of link faults. */
+/** Draws the labels of link faults. Screen readers find the same facts in the names of the links. */
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';
 import type { StagePlan } from '../plan/planStage.ts';
@@ -10,6 +10,7 @@ export function FaultLabels({ plan: { layout, faultLabels } }: { readonly plan: 
       key={`${x} ${y}`}
       className={styles.faultLabel}
       transform={`translate(${round(x)} ${round(y)})`}
+      aria-hidden
       data-fault-label
       data-setting={isSetting}
     >

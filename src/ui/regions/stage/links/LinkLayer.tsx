@@ -11,7 +11,7 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import type { StagePlan } from '../plan/planStage.ts';
-import { describeLink, linkView } from './linkView.ts';
+import { labelLink, linkView } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
 
 interface LinkLayerProps {
@@ -31,7 +31,6 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
   const messages = all.stage;
   const run = useRun();
   const drawn = useDrawn();
-  const hasRoles = drawn.roles === true;
   const hovered = useSelection((state) => (state.hovered?.type === 'link' ? state.hovered : undefined));
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
@@ -39,7 +38,7 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
   const views = useFrame(
     (frame) =>
       memberPairs(drawn.links ? layout.members.map((place) => place.ordinal) : []).map(([a, b]) =>
-        linkView(frame, a, b, { network: partition, showsControls: showsControls(a, b), hasRoles, draft, messages: all }),
+        linkView(frame, a, b, { network: partition, showsControls: showsControls(a, b), drawn, draft, messages: all }),
       ),
     deepEqual,
   );
@@ -79,7 +78,7 @@ export function LinkLayer({ className, plan, menus, draft, topLayer }: LinkLayer
             key={`${view.a}-${view.b}`}
             view={view}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
-            label={[describeLink(view, messages), ...view.rules].join('. ')}
+            label={labelLink(view, messages)}
             refFor={roving.refFor}
             {...shared}
             onMove={roving.move}

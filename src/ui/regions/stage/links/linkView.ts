@@ -4,6 +4,7 @@ import { memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import { actsAsLeader, areTogether, type Frame, isWalled } from '../../../../view/index.ts';
 import type { Links } from '../../../../workers/index.ts';
+import type { Drawn } from '../../../core/views/drawnParts.ts';
 import type { NetworkPicture } from '../geometry/networkPicture.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
 import { type LinkFaults, linkFaults } from '../plan/faultTexts.ts';
@@ -32,18 +33,18 @@ export interface LinkView extends LinkFaults {
 interface LinkViewOptions {
   readonly network: NetworkPicture;
   readonly showsControls: boolean;
-  readonly hasRoles: boolean;
+  readonly drawn: Drawn;
   readonly messages: Messages;
   /** The links that the current drag would cut. */
   readonly draft: Links | undefined;
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { network, showsControls, hasRoles, draft, messages } = options;
-  const faults = linkFaults(frame, a, b, messages);
+  const { network, showsControls, drawn, draft, messages } = options;
+  const faults = linkFaults(frame, a, b, messages, drawn);
   const { cut } = faults;
   const { shape, walls, cutLinks } = network;
-  const emphasis = emphasisOf(frame, [a, b], hasRoles);
+  const emphasis = emphasisOf(frame, [a, b], drawn.roles === true);
   const joinsSides = shape.type === 'joinedByLink' && areTogether([shape.link], a, b);
   const remains = cut === 'none' && shape.type !== 'oneWay' && cutLinks.length > 1;
   return {
@@ -62,22 +63,38 @@ function emphasisOf(frame: Frame, ends: readonly number[], hasRoles: boolean): L
   return ends.some((end) => actsAsLeader(frame.members[end - 1])) ? 'leader' : 'quiet';
 }
 
-/** The accessible label of a link: whether it is open, cut or slow. */
-export function describeLink(
-  { a, b, cut, latency }: Pick<LinkView, 'a' | 'b' | 'cut' | 'latency'>,
-  messages: StageMessages,
-): string {
+/** Says all that the stage draws of a link: whether it is cut, its latency and its message rules. */
+export function describeLink(link: LinkFaults, messages: StageMessages): string {
+  return [describeConnection(link, messages), ...describeLatencies(link, messages), ...link.rules].join(messages.comma);
+}
+
+/** The accessible name of a link's button. */
+export function labelLink(link: LinkFaults, messages: StageMessages): string {
+  return messages.pressLink[link.cut === 'none' ? 'cut' : 'heal'](describeLink(link, messages));
+}
+
+function describeConnection({ a, b, cut, latency }: LinkFaults, messages: StageMessages): string {
+  const first = memberName(a);
+  const second = memberName(b);
   const ms = latency === undefined ? undefined : latency / 1_000;
   switch (cut) {
     case 'none':
-      return ms === undefined
-        ? messages.linkOpen(memberName(a), memberName(b))
-        : messages.linkSlow(memberName(a), memberName(b), ms);
+      return ms === undefined ? messages.linkOpen(first, second) : messages.linkSlow(first, second, ms);
     case 'both':
-      return messages.linkCut(memberName(a), memberName(b));
+      return messages.linkCut(first, second);
     case 'forward':
-      return messages.linkCutOneWay(memberName(a), memberName(b), ms);
+      return messages.linkCutOneWay(first, second, ms);
     case 'backward':
-      return messages.linkCutOneWay(memberName(b), memberName(a), ms);
+      return messages.linkCutOneWay(second, first, ms);
   }
+}
+
+function describeLatencies({ a, b, scenarioLatencies }: LinkFaults, messages: StageMessages): readonly string[] {
+  if (scenarioLatencies === undefined) return [];
+  const [forward, backward] = scenarioLatencies;
+  if (forward === backward) return [messages.linkLatency(forward / 1_000)];
+  return [
+    messages.linkLatencyOneWay(memberName(a), memberName(b), forward / 1_000),
+    messages.linkLatencyOneWay(memberName(b), memberName(a), backward / 1_000),
+  ];
 }

@@ -79,7 +79,7 @@ export function MemberLayer({ className, plan: { layout, walls, partition }, men
               ...(view.isPaused ? [messages.paused] : []),
               ...(view.disk === undefined ? [] : [messages.machine[view.disk]]),
               ...(view.isClockWrong === true ? [messages.machine.wrongClock] : []),
-              ...(drawn.terms ? [messages.term(view.term)] : []),
+              ...(drawn.terms && view.showsTerm ? [messages.term(view.term)] : []),
               ...(view.revision === undefined ? [] : [messages.revision(view.revision)]),
               ...sites.slice(view.ordinal - 1, view.ordinal),
             ].join(messages.comma)}

@@ -28,16 +28,24 @@ export interface LinkFaults {
   readonly cut: CutState;
   /** Latency in µs, if the link has been slowed. */
   readonly latency: number | undefined;
+  /** The scenario's latencies from a to b and back, µs. Undefined unless they are drawn, and no fault has cut or slowed it. */
+  readonly scenarioLatencies: readonly [forward: number, backward: number] | undefined;
   /** Short labels of its message rules, oldest first. */
   readonly rules: readonly string[];
 }
 
 /** A fully cut link carries nothing, so its other faults are not shown. */
-export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Messages): LinkFaults {
+export function linkFaults(frame: LinkFacts, a: number, b: number, messages: Messages, drawn: Drawn): LinkFaults {
   const cut = cutState(frame, a, b);
-  if (cut === 'both') return { a, b, cut, latency: undefined, rules: [] };
+  if (cut === 'both') return { a, b, cut, latency: undefined, scenarioLatencies: undefined, rules: [] };
   const rules = rulesBetween(frame.faults.rules, a, b).map((rule) => ruleLabel(rule, messages));
-  return { a, b, cut, latency: linkDelayOf(frame, a, b), rules };
+  const latency = linkDelayOf(frame, a, b);
+  const scenarioLatencies = drawn.latencies && latency === undefined ? scenarioLatenciesOf(frame, a, b) : undefined;
+  return { a, b, cut, latency, scenarioLatencies, rules };
+}
+
+function scenarioLatenciesOf({ environment: { uneven, latency } }: LinkFacts, a: number, b: number): readonly [number, number] {
+  return [uneven[`${a}>${b}`] ?? latency, uneven[`${b}>${a}`] ?? latency];
 }
 
 function ruleLabel(rule: Frame['faults']['rules'][number], messages: Messages): string {
@@ -46,25 +54,24 @@ function ruleLabel(rule: Frame['faults']['rules'][number], messages: Messages): 
 
 /** In order of priority. */
 export function faultLabelsOf(frame: LinkFacts, ordinals: readonly number[], all: Messages, drawn: Drawn): readonly FaultLabel[] {
-  const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all));
+  const links = memberPairs(drawn.links ? ordinals : []).map(([a, b]) => linkFaults(frame, a, b, all, drawn));
   const held = frame.faults.rules
     .flatMap((rule) => (rule.type === 'hold' ? rule.links : []))
     .filter((link) => link.every((member) => ordinals.includes(member)));
   return [
     ...[...ruleLabels(frame, links, all), ...delayLabels(links, ordinals.length, all.stage)].map((label) => ({ ...label, held })),
-    ...(drawn.latencies ? latencyLabels(frame, links, all.stage) : []),
+    ...latencyLabels(frame, links, all.stage),
   ];
 }
 
 /** The scenario's latencies, on the links that no fault has cut or slowed. Many links with the default share a label. */
 function latencyLabels({ environment }: LinkFacts, links: readonly LinkFaults[], messages: StageMessages): readonly FaultLabel[] {
   const textOf = (time = environment.latency) => messages.latency(time / 1_000);
-  const labels = links
-    .filter(({ cut, latency }) => cut !== 'both' && latency === undefined)
-    .map(({ a, b }): FaultLabel => {
-      const directions = new Set([`${a}>${b}`, `${b}>${a}`].map((key) => textOf(environment.uneven[key])));
-      return { forms: [[...directions].join(' / ')], link: [a, b], isSetting: true };
-    });
+  const labels = links.flatMap(({ a, b, scenarioLatencies }): readonly FaultLabel[] => {
+    if (scenarioLatencies === undefined) return [];
+    const directions = new Set(scenarioLatencies.map(textOf));
+    return [{ forms: [[...directions].join(' / ')], link: [a, b], isSetting: true }];
+  });
   const unequal = labels.filter(({ forms }) => forms[0] !== textOf());
   const rest = labels.length - unequal.length;
   if (rest <= 3) return labels;

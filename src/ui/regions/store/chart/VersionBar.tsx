@@ -78,7 +78,6 @@ export function VersionBar({
       className={styles.bar}
       style={inEm({ left, width: width - 0.15 })}
       title={label}
-      aria-label={label}
       aria-selected={isSelected}
       data-bar={bar.from}
       data-gap={bar.kind !== 'value' || undefined}
@@ -93,13 +92,13 @@ export function VersionBar({
       onPointerLeave={() => onHover?.(undefined)}
     >
       {waited > 0 && (
-        <i className={styles.waited} style={inEm({ width: waited })} data-waited>
+        <i className={styles.waited} style={inEm({ width: waited })} aria-hidden="true" data-waited>
           {compacted === 0 && textWidth(messages.waited, EM, 400) <= waited - BAR_PADDING && messages.waited}
         </i>
       )}
       {compacted > 0 && <i className={styles.compacted} style={inEm({ width: compacted })} />}
       {lineX !== undefined && <i className={styles.crossing} style={inEm({ left: lineX - left })} />}
-      <span className={styles.texts} style={inEm({ marginLeft: indent, columnGap: DETAIL_GAP })}>
+      <span className={styles.texts} style={inEm({ marginLeft: indent, columnGap: DETAIL_GAP })} aria-hidden="true">
         <b translate="no" data-large={(bar.kind === 'value' && textWidth(title) * LARGE_FONT <= room - BAR_PADDING) || undefined}>
           {title}
         </b>
@@ -109,6 +108,7 @@ export function VersionBar({
         <i className={styles.timeLeft} style={inEm({ left: indent, width: context.clock.share * (room - 0.4) })} />
       )}
       {bar.dots.length > 0 && !isCut && <EventDot isDelivered={pending === 0} />}
+      <span className="visually-hidden">{label}</span>
     </td>
   );
 }

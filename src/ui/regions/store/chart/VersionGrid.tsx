@@ -88,14 +88,18 @@ export function VersionGrid(props: VersionGridProps) {
                 className={styles.key}
                 style={inEm({ width: layout.keyWidth })}
                 title={row.key}
-                aria-label={`${row.key} ${caption}`}
                 data-prefixed={prefix !== '' || undefined}
                 onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
-                <code translate="no">{marks.includes(`key ${utf8Decode(row.bytes)}`) ? <b data-mentioned>{name}</b> : name}</code>{' '}
+                <code translate="no" aria-hidden="true">
+                  {marks.includes(`key ${utf8Decode(row.bytes)}`) ? <b data-mentioned>{name}</b> : name}
+                </code>{' '}
                 {!hidesCaption && (
-                  <span>{marks.includes(`client ${lockOwner(row)}`) ? <b data-mentioned>{caption}</b> : caption}</span>
+                  <span aria-hidden="true">
+                    {marks.includes(`client ${lockOwner(row)}`) ? <b data-mentioned>{caption}</b> : caption}
+                  </span>
                 )}
+                <span className="visually-hidden">{`${row.key} ${caption}`}</span>
               </th>
               {row.bars.map((bar) => {
                 const lease = bar.isCurrent ? data.leases.find(({ id }) => id === bar.lease) : undefined;
