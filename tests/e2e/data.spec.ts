@@ -22,7 +22,7 @@ async function openPartition(page: Page, presentation = false): Promise<void> {
   await openConsole(page);
   for (const line of ['put a 1', 'put b 1']) await runLine(page, line);
   await typeLine(page, 'fault partition 4,5');
-  await expect(table(page).locator('th[data-walled]')).toHaveText('n4');
+  await expect(table(page).locator('th[data-walled]')).toHaveText('n4, group B');
   for (const line of ['put color pink', 'put city Oslo', 'del name']) await runLine(page, line);
 }
 

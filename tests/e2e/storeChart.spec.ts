@@ -18,7 +18,7 @@ const JOBS = NAMES.map((name) => `/cron/jobs/${name}`);
 function unreadableTexts(chart: Locator, minSize: number): Promise<readonly (string | null)[]> {
   return chart.evaluate((root, min) => {
     const outer = root.getBoundingClientRect();
-    return [...root.querySelectorAll('*')]
+    return [...root.querySelectorAll(':not(.visually-hidden)')]
       .filter((element) => [...element.childNodes].some((node) => node.nodeValue?.trim()))
       .filter((element) => {
         const { right, bottom } = element.getBoundingClientRect();
@@ -148,7 +148,7 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
   await test.step('a new value of 30 characters is whole', async () => {
     const value = 'registry.k8s.io/redis:7.4-slim';
     await runLine(page, `put ${JOBS[1]} ${value}`);
-    await expect(grid.getByText(value)).toBeVisible();
+    await expect(grid.getByText(value, { exact: true })).toBeVisible();
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
   });
 
