@@ -112,7 +112,7 @@ export async function measureInspector(page: Page, end: number): Promise<number[
         etcdscope.run().seek(${time});
         press('End');
         await etcdscope.whenIdle();
-        for (let presses = 0; !textOf('[data-region="sequence"] [role="status"]').includes('(MsgApp,'); presses++) {
+        for (let presses = 0; !textOf('[data-region="sequence"] [data-caption]').includes('(MsgApp,'); presses++) {
           if (presses === 50) throw new Error('found no AppendEntries');
           press('ArrowRight');
           await etcdscope.whenIdle();

@@ -135,7 +135,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await advanceUntil(page, HAS_CANDIDATE);
       await advance(page, 80);
       await page.focus('[data-region="sequence"] [role="application"]');
-      const status = page.locator('[data-region="sequence"] [role="status"]');
+      const status = page.locator('[data-region="sequence"] [data-caption]');
       while (!/MsgApp\b/.test(await status.innerText())) {
         await page.keyboard.press('ArrowRight');
         await evaluate(page, '');
@@ -269,7 +269,7 @@ async function numberRegions(page: Page, regions: Readonly<Record<string, number
 /** Toasts close by the wall clock and the pointer leaves hover effects, so a picture has neither. */
 async function screenshot(page: Page): Promise<Buffer> {
   await page.mouse.move(0, 0);
-  await page.evaluate(`[...document.querySelectorAll('[role="status"] button')].at(-1)?.click()`);
+  await page.evaluate(`[...document.querySelectorAll('[data-toasts] button')].at(-1)?.click()`);
   await evaluate(page, '');
   return page.screenshot({ animations: 'disabled' });
 }

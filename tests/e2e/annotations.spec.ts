@@ -9,7 +9,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
-import { actionButton, linkField, openShare, undoButton, whenAutosaving } from './navigation.ts';
+import { actionButton, linkField, openShare, toasts, undoButton, whenAutosaving } from './navigation.ts';
 import { pointersOf } from './pointers.ts';
 
 /** Adds a note at the playhead. */
@@ -174,12 +174,12 @@ test('a run that diverges from its saved digests says from when', async ({ page 
   await inPage(page, async (run) => {
     for (let i = 0; i < 10; i++) await run.meaningAt(run.live());
   });
-  await expect(page.getByRole('status')).not.toContainText('differently');
+  await expect(toasts(page)).not.toContainText('differently');
   // As if saved by a release that had another result at six seconds.
   const other = file.replace(/("at": 6, "digest": "1:)\w{4}/, '$10000');
   expect(other).not.toBe(file);
   await drop(page, 'other.etcdscope.json', Buffer.from(other));
-  await expect(page.getByRole('status')).toContainText('After 00:04.250 this run differs from the saved one');
+  await expect(toasts(page)).toContainText('After 00:04.250 this run differs from the saved one');
   // The same for an autosaved run that is reloaded with another engine.
   await page.addInitScript(() => {
     const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}');
@@ -187,5 +187,5 @@ test('a run that diverges from its saved digests says from when', async ({ page 
     sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
   });
   await page.reload();
-  await expect(page.getByRole('status')).toContainText('This run differs from the saved one');
+  await expect(toasts(page)).toContainText('This run differs from the saved one');
 });

@@ -31,6 +31,7 @@ import {
   openView,
   recoverButton,
   savedRunList,
+  toasts,
   undoButton,
 } from './navigation.ts';
 
@@ -38,7 +39,7 @@ const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(),
 
 /** Waits for the new branch, and pauses it. */
 async function waitForBranch(page: Page): Promise<void> {
-  await expect(page.getByRole('status').getByText('Started a new branch')).toBeVisible();
+  await expect(toasts(page).getByText('Started a new branch')).toBeVisible();
   await pause(page);
 }
 

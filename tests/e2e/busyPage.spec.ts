@@ -11,7 +11,7 @@ import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { changeList } from './headline.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, pause, ready, SECOND, typeLine } from './helpers.ts';
-import { actionButton, branchList, closeView, menuItem, moreLinesButton, openView, panel } from './navigation.ts';
+import { actionButton, branchList, closeView, menuItem, moreLinesButton, openView, panel, toasts } from './navigation.ts';
 
 declare global {
   interface Window {
@@ -128,7 +128,7 @@ test('during playback, the views read sizes and scroll positions only in observe
   await advanceBy(page, SECOND);
   await inPage(page, (run) => run.seek(run.live() - 500_000));
   await actionButton(page, 'put').click();
-  await expect(page.getByRole('status').getByText('Started a new branch')).toBeVisible();
+  await expect(toasts(page).getByText('Started a new branch')).toBeVisible();
   await pause(page);
 
   async function expectReadsInObservers(view: string): Promise<void> {

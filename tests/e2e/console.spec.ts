@@ -133,7 +133,7 @@ test('input and completion', async ({ page }) => {
     await tab('move-leader ');
     await expect(
       page
-        .getByRole('status')
+        .locator('[data-listed]')
         .filter({ hasText: /^[0-9a-f]{10,}/ })
         .getByRole('button'),
     ).toHaveCount(5);
@@ -152,7 +152,7 @@ test('input and completion', async ({ page }) => {
     await page.keyboard.type('lock --');
     await expect(prompt(page)).toHaveValue('lock --');
     await prompt(page).press('Tab');
-    const completions = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
+    const completions = page.locator('[data-listed]').filter({ hasText: '--ttl=' }).getByRole('button');
     // The command's own flags come before the global ones.
     await expect(completions.first()).toHaveText('--ttl=');
     await expect.poll(distanceToBottom).toBeLessThan(2);

@@ -32,7 +32,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem, openFromCatalog, openShare, panel, viewControls } from './navigation.ts';
+import { chooseMenuItem, openFromCatalog, openShare, panel, toasts, viewControls } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -171,7 +171,7 @@ for (const chunk of ['popups', 'painterWorker'])
     const site = await openSite();
     site.missing = [chunk];
     await page.goto(site.url);
-    const toast = page.getByRole('status').filter({ hasText: ENGLISH.panels.missing });
+    const toast = toasts(page).filter({ hasText: ENGLISH.panels.missing });
     const reload = toast.getByRole('button', { name: ENGLISH.chrome.reload });
     await expect(reload).toBeVisible();
     site.missing = [];

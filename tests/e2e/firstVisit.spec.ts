@@ -61,8 +61,8 @@ test('a first visit has every control from the start, at most 35, and no action 
       .filter((control) => control.checkVisibility({ visibilityProperty: true }) && getComputedStyle(control).opacity !== '0')
       // The two halves of the switch are one control.
       .filter((control) => !control.matches('[data-view-mode="detailed"]'))
-      // Members and links are drawn in SVG, and glossary words are part of a sentence.
-      .filter((control) => control.closest('svg, h2, p') === null)
+      // Members and links are drawn in SVG.
+      .filter((control) => control.closest('svg') === null)
       // The cells of the table are data, like those of the log.
       .filter((control) => control.closest('[data-region="data"]') === null)
       .map((control) => control.ariaLabel ?? control.textContent)

@@ -7,6 +7,7 @@
  */
 import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
+import { recordAnnouncements } from './announcements.ts';
 import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
 
 declare global {
@@ -28,7 +29,12 @@ export const test = base.extend({
   page: async ({ page, context, headless, baseURL }, use, testInfo) => {
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
     await deleteDatabases(page, String(baseURL));
-    await Promise.all([ignoreFontDeadlines(context), keepToasts(context), context.addInitScript(playFirstRun)]);
+    await Promise.all([
+      ignoreFontDeadlines(context),
+      keepToasts(context),
+      context.addInitScript(playFirstRun),
+      recordAnnouncements(context),
+    ]);
     const hasMemberWorkers = testInfo.tags.includes(MEMBER_WORKERS.tag);
     if (!hasMemberWorkers) await chooseInlineMembers(context);
     if (!hasMemberWorkers && headless) await context.addInitScript(makeTransparent);

@@ -24,7 +24,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   const bar = page.getByRole('region', { name: 'Challenge' });
   await expect(bar).toContainText('Raise the term to 3.');
   await advanceBy(page, 9 * SECOND);
-  await expect(bar.getByRole('status')).toHaveText('Time is up.');
+  await expect(bar.locator('[data-challenge-result]')).toHaveText('Time is up.');
   await bar.getByRole('button', { name: 'Hint' }).click();
 
   await replacing(page, () => bar.getByRole('button', { name: 'Start over' }).click());
@@ -33,7 +33,7 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   expect(await inPage(page, (run) => run.live())).toBeLessThan(6 * SECOND);
   await actionButton(page, 'stopLeader').click();
   await advanceBy(page, 3 * SECOND);
-  await expect(bar.getByRole('status')).toHaveText('Challenge solved.');
+  await expect(bar.locator('[data-challenge-result]')).toHaveText('Challenge solved.');
 
   await test.step('a phone’s open console leaves the verdict uncovered', async () => {
     await page.setViewportSize({ width: 390, height: 664 });
@@ -41,6 +41,6 @@ test('set a goal from a template, open its link, miss it, try again and reach it
     await closeToast(page);
     await prompt(page).click();
     await expect(page.getByRole('log')).toBeVisible();
-    await bar.getByRole('status').click({ trial: true });
+    await bar.locator('[data-challenge-result]').click({ trial: true });
   });
 });

@@ -302,7 +302,7 @@ export function logCell(page: Page, member: number, index: number): Locator {
 /** Closes the toast, if there is one. */
 export async function closeToast(page: Page): Promise<void> {
   await page
-    .getByRole('status')
+    .locator('[data-toasts]')
     .getByRole('button')
     .evaluateAll((buttons) => buttons.at(-1)?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
 }

@@ -22,7 +22,17 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
-import { actionButton, endpointButton, helpButton, memberMenu, menuButton, panel, phoneTab, timeline } from './navigation.ts';
+import {
+  actionButton,
+  endpointButton,
+  helpButton,
+  memberMenu,
+  menuButton,
+  panel,
+  phoneTab,
+  timeline,
+  toasts,
+} from './navigation.ts';
 import { SLOWEST } from './realTime.ts';
 
 /** Opens the page paused, with a leader and no open requests. */
@@ -171,7 +181,7 @@ test('menus and links', async ({ page }) => {
     await expect(link).toHaveAttribute('data-cut', 'backward');
     expect(await cut()).toBe(1);
 
-    const toast = page.getByRole('status').filter({ hasText: 'Undone' });
+    const toast = toasts(page).filter({ hasText: 'Undone' });
     await closeToast(page);
     await page.keyboard.press('Control+z');
     await expect(toast).toContainText('Cut n3 → n1. Dropped messages are not recovered.');
@@ -190,7 +200,7 @@ test('menus and links', async ({ page }) => {
     await advanceBy(page, SECOND);
     expect(await inPage(page, (run) => run.journal().length)).toBe(done);
     await page.keyboard.press('Control+z');
-    await expect(page.getByRole('status').getByText('Nothing to undo')).toBeVisible();
+    await expect(toasts(page).getByText('Nothing to undo')).toBeVisible();
   });
 
   await test.step('a click outside an open menu only closes it, and so does Esc', async () => {

@@ -59,6 +59,7 @@ import {
   splitConsole,
   switchLanguage,
   timeline,
+  toasts,
   undoButton,
   viewTab,
 } from './navigation.ts';
@@ -443,7 +444,7 @@ test('each region is maximized and restored, and a new branch leaves the timelin
 
   await timeline(page).press('PageUp');
   await page.locator('[data-action="goOn"]').click();
-  await expect(page.getByRole('status').getByText('(see Timeline). Press Play')).toBeVisible();
+  await expect(toasts(page).getByText('(see Timeline). Press Play')).toBeVisible();
   await expect(branchList(page)).toHaveCount(0);
   await menuButton(page, 'views').click();
   await menuItem(page, 'timeline').filter({ hasText: '2 branches' }).click();
@@ -455,7 +456,7 @@ test('a toast covers no control, member or timeline, and does not resize the clu
   await partitionAndElect(page);
   await actionButton(page, 'stopLeader').click();
   await undoButton(page).click();
-  const toast = page.locator('[role="status"] > [data-tone]');
+  const toast = toasts(page).locator('[data-tone]');
   async function expectClear(size: Size): Promise<void> {
     await resize(page, size);
     await expect(toast).toBeInViewport({ ratio: 1 });

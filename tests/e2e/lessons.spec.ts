@@ -6,6 +6,7 @@
  */
 
 import { expect, type Locator, type Page } from '@playwright/test';
+import { lastAnnouncement } from './announcements.ts';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
@@ -182,18 +183,18 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 7' })).toBeVisible();
   await expect(keys).toHaveCount(0);
-  await expect(lesson.locator('[aria-live]')).toHaveText(/^You are the client/);
+  await expect.poll(() => lastAnnouncement(page)).toMatch(/^You are the client/);
   await next(page).click();
   // The answers are announced with the question.
-  await expect(lesson.locator('[aria-live]')).toHaveText(/When does the client get its OK\? A: .* B: .* C: .* D: /);
+  await expect.poll(() => lastAnnouncement(page)).toMatch(/When does the client get its OK\? A: .* B: .* C: .* D: /);
   await slowDown(page);
   await answers(page)
     .getByRole('button', { name: /As soon as n1 has it/ })
     .click();
   await skip(page);
-  await expect(lesson.locator('[aria-live]')).toHaveText(
-    /^Incorrect\. A single copy would be lost with n1.* n1 and n2 are two of three/,
-  );
+  await expect
+    .poll(() => lastAnnouncement(page))
+    .toMatch(/^Incorrect\. A single copy would be lost with n1.* n1 and n2 are two of three/);
   await expect(lesson.getByRole('img', { name: 'Step 3 of 7' })).toBeVisible();
   await next(page).click();
   await expect(page.locator('[data-region="log"] [data-mentioned]').first()).toBeVisible();

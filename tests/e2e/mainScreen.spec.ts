@@ -20,6 +20,7 @@ import {
   openConsole,
   openView,
   splitConsole,
+  toasts,
   undoButton,
   viewContent,
   viewTab,
@@ -123,7 +124,7 @@ test('each view works beside the open console, is maximized, and moves neither t
   await test.step('a fault has no toast, and Undo repairs it', async () => {
     await actionButton(page, 'split').click();
     await advanceBy(page, 10_000);
-    await expect(page.locator('[role="status"] > [data-tone]')).toHaveCount(0);
+    await expect(toasts(page).locator('[data-tone]')).toHaveCount(0);
     await undoButton(page).click();
     await expect(actionButton(page, 'split')).toBeVisible();
     expect(await boxes()).toEqual(before);

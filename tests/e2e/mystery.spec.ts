@@ -20,7 +20,7 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   const allRules = rules.getByRole('checkbox', { name: 'All rules' });
   await allRules.check();
   await rules.locator('[data-rule="clientCommand"]').getByRole('button').click();
-  await expect(rules.getByRole('status')).toContainText(/n\d at .*Append a proposal/);
+  await expect(rules.locator('[data-rules-status]')).toContainText(/n\d at .*Append a proposal/);
   await pick();
   await expect(verdict).toContainText('Not the bug');
 

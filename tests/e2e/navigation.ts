@@ -56,7 +56,8 @@ export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Save
 export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the current run' });
 /** In the toast that offers the run of a closed tab. */
-export const recoverButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Resume it' });
+export const toasts = (page: Page) => page.locator('[data-toasts]');
+export const recoverButton = (page: Page) => toasts(page).getByRole('button', { name: 'Resume it' });
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
 /**
@@ -95,7 +96,7 @@ export async function showAllControls(page: Page): Promise<void> {
   if (await toggle.isVisible()) await toggle.click();
 }
 
-async function openCatalogSection(page: Page, section: string): Promise<void> {
+export async function openCatalogSection(page: Page, section: string): Promise<void> {
   await showAllControls(page);
   await learnButton(page).click();
   await page.locator(`dialog [data-section="${section}"]`).click();
@@ -146,7 +147,7 @@ export const actionButton = (page: Page, action: keyof typeof QUICK_ACTIONS) =>
 /** Undoes the latest action on the run. Dialogs have Undo buttons of their own. */
 export const undoButton = (page: Page) => page.locator('[data-action="undoLast"]');
 /** Beside the quick actions, a toast has this button only for what the undo stack does not hold. */
-export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: ENGLISH.chrome.undo });
+export const toastUndoButton = (page: Page) => toasts(page).getByRole('button', { name: ENGLISH.chrome.undo });
 
 // The member menu
 

@@ -6,8 +6,9 @@
  */
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
+import { lastAnnouncement } from './announcements.ts';
 import { test } from './fixtures.ts';
-import { changeRows, headline } from './headline.ts';
+import { changeRows, headline, smallLine } from './headline.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -70,7 +71,7 @@ for (const [name, viewport, presentation] of [
     await (presentation ? actionButton(page, 'heal') : consoles.getByRole('button', { name: 'Heal' })).click();
     await advanceBy(page, 1_000);
     await expect(headline(page)).toHaveAttribute('data-why', 'overwrites');
-    await expect(page.locator('[data-step-announcement]')).toContainText(`n${leader}`);
+    await expect.poll(() => lastAnnouncement(page)).toContain(await smallLine(page).innerText());
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
   });

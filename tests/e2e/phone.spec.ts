@@ -6,6 +6,7 @@
  * @covers src/ui/regions/console
  */
 import { expect, type Locator } from '@playwright/test';
+import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, closeToast, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
@@ -16,6 +17,7 @@ import {
   newSessionButton,
   QUICK_ACTIONS,
   timeline,
+  toasts,
   undoButton,
 } from './navigation.ts';
 
@@ -63,8 +65,8 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     };
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'both');
-    await expect(page.getByRole('status').filter({ hasText: 'Cut n1 – n2' })).toBeAttached();
-    await expect(page.locator('[role="status"] > [data-tone]'), 'the fault is announced, but has no toast').toHaveCount(0);
+    await expect.poll(() => announcementsOf(page)).toContain('Cut n1 – n2');
+    await expect(toasts(page).locator('[data-tone]'), 'the fault is announced, but has no toast').toHaveCount(0);
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'none');
   });

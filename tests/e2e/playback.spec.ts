@@ -6,6 +6,7 @@
  * @covers src/ui/core/run
  */
 import { expect } from '@playwright/test';
+import { lastAnnouncement } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
 import { backToLiveButton, timeline } from './navigation.ts';
@@ -29,7 +30,7 @@ test('steps go forward to decisions and rows, and back; a paused page paints not
   const caption = page.locator('[data-step-caption]');
   await test.step('the line under the headline says what the step did, and is announced', async () => {
     await expect(caption).toHaveText(/^On n1’s forwarded proposal, n4, .* as entry 15\.$/);
-    await expect(page.locator('[data-step-announcement][aria-live="polite"]')).toHaveText(await caption.innerText());
+    await expect.poll(() => lastAnnouncement(page)).toContain(await caption.innerText());
   });
 
   await page.locator('body').press('Shift+ArrowRight');

@@ -8,7 +8,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, inPage, openUnseeded, pause, pauseWhenReady, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, newSessionButton, openConsole, whenAutosaving } from './navigation.ts';
+import { actionButton, newSessionButton, openConsole, toasts, whenAutosaving } from './navigation.ts';
 
 const leaseCount = (page: Page) => inPage(page, (run) => run.frame().leases.length);
 
@@ -28,7 +28,7 @@ test('a keep-alive and a lock survive a branch and a reload, and a script is rep
 
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   await actionButton(page, 'stopLeader').click();
-  await expect(page.getByRole('status').getByText('Started a new branch')).toBeVisible();
+  await expect(toasts(page).getByText('Started a new branch')).toBeVisible();
   await pause(page);
   await advanceBy(page, 15 * SECOND);
   expect(await leaseCount(page)).toBe(2);

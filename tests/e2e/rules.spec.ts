@@ -48,7 +48,7 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
   expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
 
   await rule('voteUpToDate').getByRole('button').click();
-  await expect(rules.getByRole('status')).toContainText('Up-to-date check');
+  await expect(rules.locator('[data-rules-status]')).toContainText('Up-to-date check');
   await expect(rule('voteTerm').getByRole('button')).toHaveAccessibleName(/^Passed: /);
   await expectAccessibleInBothThemes(page, '[data-region="panel"]');
 

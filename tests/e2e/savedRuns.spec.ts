@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { chooseMenuItem, openMyRuns, openShare, runNameField, savedRunList, undoButton } from './navigation.ts';
+import { chooseMenuItem, openMyRuns, openShare, runNameField, savedRunList, toasts, undoButton } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
@@ -56,7 +56,7 @@ test('without IndexedDB the page says so and works, and a run is saved as a file
     };
   });
   await openUnseeded(page);
-  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
+  await expect(toasts(page)).toContainText('Browser storage is not available yet');
   expect(await runLine(page, 'put color blue')).toEqual(['OK']);
   await inPage(page, (run) => run.act({ type: 'crash', member: 2 }));
   await advanceBy(page, SECOND);
@@ -73,7 +73,7 @@ test('without IndexedDB the page says so and works, and a run is saved as a file
     page.getByRole('button', { name: 'Choose a file' }).click(),
   ]);
   await chooser.setFiles({ name: 'a.json', mimeType: '', buffer: readFileSync(await download.path()) });
-  await expect(page.getByRole('status')).toContainText('Opened: Two/three: 了');
+  await expect(toasts(page)).toContainText('Opened: Two/three: 了');
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
   expect(await stateOf(page)).toEqual(saved);

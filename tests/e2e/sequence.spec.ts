@@ -18,7 +18,7 @@ test('opens on the latest write, inspects an event by keyboard, and exports what
   await expect(surface.locator('canvas[width]')).toBeVisible();
 
   await surface.press('ArrowRight');
-  await expect(region.getByRole('status')).toContainText('Client 1 sends “put color green”');
+  await expect(region.locator('[data-caption]')).toContainText('Client 1 sends “put color green”');
   await surface.press('Enter');
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText('put color green');
 

@@ -35,7 +35,16 @@ import {
   storedValue,
   typeLine,
 } from './helpers.ts';
-import { linkField, openSecondConsole, openShare, shareLink, toastUndoButton, undoButton, whenAutosaving } from './navigation.ts';
+import {
+  linkField,
+  openSecondConsole,
+  openShare,
+  shareLink,
+  toasts,
+  toastUndoButton,
+  undoButton,
+  whenAutosaving,
+} from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -217,7 +226,7 @@ test('a partition and its consoles survive reloads, an upgrade of the database, 
 
     await advanceBy(page, SECOND);
     await drop(page, 'mine.txt', file);
-    await expect(page.getByRole('status')).toContainText('Opened a run');
+    await expect(toasts(page)).toContainText('Opened a run');
     await ready(page);
     expect(await summaryOf(page)).toEqual(sent);
   });
@@ -366,7 +375,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await page.evaluate((hash) => {
       window.location.hash = hash;
     }, new URL(link).hash);
-    await expect(page.getByRole('status')).toContainText('Opened a run');
+    await expect(toasts(page)).toContainText('Opened a run');
     await ready(page);
     expect((await summaryOf(page)).live).toBe(later.live - SECOND);
     await undoButton(page).click();
@@ -378,7 +387,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await whenAutosaving(page);
     await page.goto('about:blank');
     await page.goto(preparedLink());
-    await expect(page.getByRole('status')).toContainText('Opened a run');
+    await expect(toasts(page)).toContainText('Opened a run');
     await ready(page);
     expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
     await undoButton(page).click();

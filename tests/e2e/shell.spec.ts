@@ -101,7 +101,7 @@ test('pasted and typed scripts', async ({ page }) => {
     await prompt(page).press('Control+l');
     await page.evaluate(skipNoticeDelay);
     await paste(page, 'while true; do put k v; done\n');
-    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Fixed speed”).' });
+    const notice = page.getByText('use the “Speed” menu beside the clock (now “Fixed speed”).');
     await page.evaluate((speed) => window.etcdscope?.run().setSpeed(speed), SLOWEST);
     await expect(notice).toHaveCount(0);
     await playButton(page).click();

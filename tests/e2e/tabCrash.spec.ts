@@ -6,7 +6,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND, storedValue } from './helpers.ts';
-import { recoverButton, whenAutosaving } from './navigation.ts';
+import { recoverButton, toasts, whenAutosaving } from './navigation.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');
@@ -41,7 +41,7 @@ test('with a full disk the page says so, and works', async ({ page, context, bas
   const session = await context.newCDPSession(page);
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(String(baseURL)).origin, quotaSize: 1 });
   await open(page);
-  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
+  await expect(toasts(page)).toContainText('Browser storage is not available yet');
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
 });

@@ -30,7 +30,7 @@ interface Item {
  * on a container whose hidden content is counted beside it. A scrollbar is none, because many systems hide it.
  */
 export function findTextDefects(): string[] {
-  const POPUPS = 'dialog, [role="dialog"], [role="menu"], [role="tooltip"], [role="status"] [data-tone]';
+  const POPUPS = 'dialog, [role="dialog"], [role="menu"], [role="tooltip"], [data-toasts] [data-tone]';
   const CONTROLS = 'button, input, select, textarea, summary';
   const TOLERANCE_PX = 2;
   /** Text that is drawn at less than this share of its natural width is squeezed. */

@@ -1,6 +1,7 @@
 /** The Chinese message groups, each under its name in `Messages`. */
 export { actions } from './actions.ts';
 export { annotations } from './annotations.ts';
+export { announcements } from './announcements.ts';
 export { assignments } from './assignments.ts';
 export { branches } from './branches.ts';
 export { catalog } from './catalog.ts';

@@ -3,6 +3,7 @@
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useMemo, useState } from 'react';
 import { type Messages, nameClients, withNeutralRules } from '../../i18n/index.ts';
+import { AnnouncerRegion } from '../components/AnnouncerRegion.tsx';
 import { ErrorBoundary, SaveRunContext } from '../components/ErrorBoundary.tsx';
 import { FillPromptContext } from '../components/proposal/ProposedCommand.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
@@ -20,6 +21,7 @@ import { useClickGuard } from '../core/useClickGuard.ts';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/Welcome.tsx';
 import { ActivityBanners } from './ActivityViews.tsx';
+import { EventAnnouncements } from './EventAnnouncements.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
 import { Sidebar } from './layouts/desktop/Sidebar.tsx';
@@ -102,6 +104,10 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
             <ActivityBanners />
             <Overlays />
             <FileDropTarget />
+            <ErrorBoundary isBanner>
+              <EventAnnouncements />
+            </ErrorBoundary>
+            <AnnouncerRegion />
           </MotionConfig>
         </LazyMotion>
       </FillPromptContext>

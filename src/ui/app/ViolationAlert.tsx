@@ -1,10 +1,11 @@
 /** Opens the invariants panel when playback stops at a violation, and tells screen readers. */
 import { useEffect, useRef } from 'react';
+import { useAnnouncement } from '../core/announcer/useAnnouncement.ts';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { useClusterKey, useRunState } from '../core/hooks.ts';
 import { useLatestViolation } from '../core/useLatestViolation.ts';
 
-export function ViolationAlert() {
+export function ViolationAlert(): undefined {
   const texts = useMessages().panels.invariants;
   const app = useApp();
   const clusterKey = useClusterKey();
@@ -22,11 +23,7 @@ export function ViolationAlert() {
     showInvariants(app);
   }, [app, isViolated, clusterKey]);
   const isStopped = latest !== undefined && latest.violation.time === stoppedAt;
-  return (
-    <p className="visually-hidden" aria-live="assertive" data-violation-alert>
-      {isStopped && texts.stopped(texts.names[latest.invariant])}
-    </p>
-  );
+  useAnnouncement(isStopped && texts.stopped(texts.names[latest.invariant]));
 }
 
 /** Leaves the focus in a text field, or the rest of what the user is typing would act as shortcuts. */

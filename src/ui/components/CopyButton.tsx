@@ -19,7 +19,7 @@ export function CopyButton({ ref, field, text, labels }: CopyButtonProps) {
       kind="primary"
       onClick={() => void copyFieldToClipboard(field.current).then((isDone) => setCopied(isDone ? text : undefined))}
     >
-      <span aria-live="polite">{copied === text ? labels.copied : labels.copy}</span>
+      {copied === text ? labels.copied : labels.copy}
     </Button>
   );
 }

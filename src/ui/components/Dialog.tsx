@@ -13,6 +13,7 @@ import {
   useState,
 } from 'react';
 import { useMessages } from '../core/appContext.tsx';
+import { AnnouncerRegion } from './AnnouncerRegion.tsx';
 import { CloseButton } from './Button.tsx';
 import styles from './Dialog.module.css';
 import { ActionsSlot } from './DialogActions.tsx';
@@ -84,6 +85,7 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onClose, child
           <ActionsSlot value={footer}>{children}</ActionsSlot>
         </div>
       </div>
+      <AnnouncerRegion />
     </dialog>
   );
 }

@@ -19,7 +19,6 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
   const toast = useToasts((state) => state.current);
   const [isTimerPaused, setTimerPaused] = useState(false);
   const isDrawn = isToastDrawn(toast, hasUndo);
-  const message = toast?.text(messages);
 
   useEffect(() => {
     if (toast === undefined || isTimerPaused) return;
@@ -33,8 +32,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
   }
 
   return (
-    <div className={className} role="status" aria-live="polite">
-      {toast !== undefined && !isDrawn && <span className="visually-hidden">{message}</span>}
+    <div className={className} data-toasts>
       {toast !== undefined && isDrawn && (
         <m.div
           key={toast.id}
@@ -48,7 +46,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
           onFocus={() => setTimerPaused(true)}
           onBlur={() => setTimerPaused(false)}
         >
-          <span className={styles.text}>{message}</span>
+          <span className={styles.text}>{toast.text(messages)}</span>
           {toast.undo !== undefined && !(hasUndo && toast.isOnUndoStack) && (
             <button
               type="button"

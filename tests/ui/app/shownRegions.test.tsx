@@ -79,12 +79,11 @@ test('Simple has tabs for the Raft log and the Store, and keeps one for a reques
   expect([app.arrangement.getState().view, ids()]).toEqual(['store', ['log', 'store', 'events']]);
 });
 
-test.each([true, false])('a fault is only announced beside an Undo button (%s), but a refusal is always drawn', (hasUndo) => {
+test.each([true, false])('a fault has no toast beside an Undo button (%s), but a refusal is always drawn', (hasUndo) => {
   const app = visit({}, 3_500);
   const page = render(app, <Toasts hasUndo={hasUndo} />);
   act(() => app.actions.stop(2));
-  expect(page.querySelector('[role="status"]')?.textContent).toContain('n2');
-  expect(page.querySelector('.visually-hidden') !== null).toBe(hasUndo);
+  expect(page.textContent.includes('n2')).toBe(!hasUndo);
   expect(page.querySelector('[data-action="undo"]') === null).toBe(hasUndo);
   act(() => app.actions.setAnnotations(() => 'Note deleted', []));
   expect(page.querySelector('[data-tone="done"]')?.textContent).toBe(`Note deleted${hasUndo ? '' : ENGLISH.chrome.undo}`);

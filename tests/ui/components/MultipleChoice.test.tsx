@@ -166,5 +166,5 @@ it('gives the verdict of a wrong safe index in words, and keeps the first answer
   submit();
   press('a');
   expect(textsOf('[data-answer][data-verdict]')).toEqual(['9 (right answer)', '10 (wrong answer)']);
-  expect(textsOf('[aria-live]')).toEqual(['Incorrect.']);
+  expect(textsOf('[data-question-status]')).toEqual(['Incorrect.']);
 });

@@ -142,7 +142,7 @@ const VARIANTS: ActivityRow[] = [
 
 /** By the name of the surface in `readSurfaces`. */
 const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = [
-  ['page', /Stale: client 2 read|n3 cannot reach the leader\./, 'status'],
+  ['page', /Stale: client 2 read|n3 cannot reach the leader\.|n\d leads term \d/, 'status'],
   ['page', 'Stale: client 2 read', 'explanations'],
   ['page', /n3 has old data|No fault tolerance/, 'explanations'],
   ['changes', 'n3 has old data', 'explanations'],

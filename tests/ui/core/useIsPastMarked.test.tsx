@@ -2,15 +2,16 @@
 /** The page marks the past in free play only. */
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
-import { ENGLISH } from '../../../src/i18n/index.ts';
 import { freshScenario } from '../../../src/sim/index.ts';
-import { PastAnnouncement } from '../../../src/ui/app/layouts/parts/PastAnnouncement.tsx';
 import { AppProvider } from '../../../src/ui/core/appContext.tsx';
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
+import { useIsPastMarked } from '../../../src/ui/core/useIsPastMarked.ts';
 import { replaceRun } from '../../../src/ui/session/replaceRun.ts';
 import { openInlineRun } from '../inlineRun.ts';
 import { createInlineApp, pass } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
+
+const Mark = () => String(useIsPastMarked());
 
 test.each<[string, Activity, boolean, boolean]>([
   ['free play', { type: 'free' }, false, true],
@@ -24,17 +25,17 @@ test.each<[string, Activity, boolean, boolean]>([
   if (hasNote) run.setAnnotations({ title: '', marks: [{ type: 'caption', at: 1_500_000, text: 'Look.' }] });
   const element = document.createElement('div');
   const root = createTestRoot(element, { usesAct: false });
-  function announced(): string {
+  function mark(): string {
     flushSync(() =>
       root.render(
         <AppProvider app={app}>
-          <PastAnnouncement />
+          <Mark />
         </AppProvider>,
       ),
     );
     return element.textContent;
   }
-  expect(announced()).toBe('');
+  expect(mark()).toBe('false');
   run.seek(1_000_000);
-  expect(announced()).toBe(isMarked ? ENGLISH.stage.past : '');
+  expect(mark()).toBe(String(isMarked));
 });

@@ -55,21 +55,21 @@ test.each(EXERCISE_KINDS)('%s uses only the variables of Figure 2 that its lesso
   }
 });
 
-test.each(['en', 'zh'] as const)('%s: each term of a question is a button with its definition', async (language) => {
+test.each(['en', 'zh'] as const)('%s: each term of a question shows its definition', async (language) => {
   const loader = document.createElement('div');
   createTestRoot(loader, { usesAct: false }).render(
     <AppProvider app={appIn(language)}>
       <GlossaryText>Raft</GlossaryText>
     </AppProvider>,
   );
-  await expect.poll(() => loader.querySelector('button')).not.toBeNull();
+  await expect.poll(() => loader.querySelector('dfn')).not.toBeNull();
 
   for (const exercise of EXERCISES) {
     const markup = markupOf(exercise, language);
-    const buttons = [...markup.matchAll(/aria-expanded="false">(.*?)</g)].map(([, text]) => text);
+    const defined = [...markup.matchAll(/data-term="closed">(.*?)</g)].map(([, text]) => text);
     const termsIn = (text: string) => new Set(text.match(TERM));
     const used = termsIn(markup.replace(/<.*?>/g, ' '));
-    expect(buttons, exercise.kind).not.toEqual([]);
-    expect(termsIn(buttons.join(' ')), exercise.kind).toEqual(used);
+    expect(defined, exercise.kind).not.toEqual([]);
+    expect(termsIn(defined.join(' ')), exercise.kind).toEqual(used);
   }
 });

@@ -15,7 +15,6 @@ import { TextFormContext } from '../../core/views/textForm.ts';
 import type { EmbedOptions } from '../../pages/embed/embedParams.ts';
 import { DesktopLayout } from './desktop/DesktopLayout.tsx';
 import { DrawnParts } from './parts/DrawnParts.tsx';
-import { PastAnnouncement } from './parts/PastAnnouncement.tsx';
 import { PhoneLayout } from './phone/PhoneLayout.tsx';
 import { useFocusInView } from './useFocusInView.ts';
 import { useKeyboardInset } from './useKeyboardInset.ts';
@@ -66,7 +65,6 @@ export function Workspace({ embed, editor }: { readonly embed: EmbedOptions | un
           </DrawnParts>
         </ErrorBoundary>
       </div>
-      <PastAnnouncement />
     </div>
   );
 }

@@ -1,7 +1,8 @@
-/** Turns the glossary terms in a text into buttons that show a definition. The text is plain until the glossary has lazy-loaded. */
+/** Makes the glossary terms in a text show their definitions on request. The text is plain until the glossary has lazy-loaded. */
 
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Language } from '../../../i18n/index.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useLanguage } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
@@ -30,7 +31,7 @@ export function GlossaryText({ children: text, userTexts }: GlossaryTextProps): 
     ) : (
       <span key={term.title} className={styles.segment}>
         {before}
-        <TermButton text={text} term={term} />
+        <Term text={text} term={term} />
         {after}
       </span>
     ),
@@ -50,29 +51,32 @@ async function loadFinder(language: Language): Promise<TermFinder | undefined> {
   return finders.get(language);
 }
 
-function TermButton({ text, term }: { readonly text: string; readonly term: GlossaryTerm }) {
-  const id = useId();
-  /** The button, while its definition is shown. */
+/** A screen reader would interrupt the sentence to name a button, so the term is focusable text. */
+function Term({ text, term }: { readonly text: string; readonly term: GlossaryTerm }) {
+  /** The term's element, while its definition is shown. */
   const [anchor, setAnchor] = useState<Element | undefined>(undefined);
   const isOpen = anchor !== undefined;
   const popups = usePopups(isOpen);
   const close = () => setAnchor(undefined);
+  const toggle = (element: Element) => setAnchor(isOpen ? undefined : element);
+  useAnnouncement(isOpen && term.definition);
   return (
     <>
-      <button
-        type="button"
+      <dfn
         className={styles.term}
-        aria-expanded={isOpen}
-        aria-describedby={isOpen ? id : undefined}
-        onClick={(event) => setAnchor(isOpen ? undefined : event.currentTarget)}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must reach the definition
+        tabIndex={0}
+        data-term={isOpen ? 'open' : 'closed'}
+        onClick={(event) => toggle(event.currentTarget)}
+        onKeyDown={(event) => event.key === 'Enter' && toggle(event.currentTarget)}
         // Not on focus, which a dialog that opens or closes also moves here.
         onKeyUp={(event) => event.key === 'Tab' && setAnchor(event.currentTarget)}
         onBlur={close}
       >
         {text}
-      </button>
+      </dfn>
       {isOpen && popups !== undefined && (
-        <popups.Tooltip id={id} anchor={anchor} side="bottom" variant="card" onEscape={close} onPressOutside={close}>
+        <popups.Tooltip anchor={anchor} side="bottom" variant="card" onEscape={close} onPressOutside={close}>
           <b className={styles.title}>{term.title}</b> {term.definition}
         </popups.Tooltip>
       )}

@@ -12,7 +12,6 @@ interface TooltipProps {
   readonly side: Side;
   /** 'label': small and inverted; the pointer passes through it. 'card': for sentences. */
   readonly variant: 'label' | 'card';
-  readonly id?: string;
   /** It repeats the anchor's accessible name, so screen readers skip it. */
   readonly isRedundant?: boolean;
   readonly onEscape: () => void;
@@ -21,7 +20,7 @@ interface TooltipProps {
   readonly children: ReactNode;
 }
 
-export function Tooltip({ anchor, area, side, variant, id, isRedundant, onEscape, onPressOutside, children }: TooltipProps) {
+export function Tooltip({ anchor, area, side, variant, isRedundant, onEscape, onPressOutside, children }: TooltipProps) {
   const reference = useMemo(() => (area ? { contextElement: anchor, getBoundingClientRect: () => area } : anchor), [anchor, area]);
   return (
     <Base.Root
@@ -35,7 +34,6 @@ export function Tooltip({ anchor, area, side, variant, id, isRedundant, onEscape
       <Base.Portal container={containerOf(anchor)}>
         <Base.Positioner {...POSITIONER} className={styles.positioner} anchor={reference} side={side} sideOffset={8}>
           <Base.Popup
-            id={id}
             role="tooltip"
             aria-hidden={isRedundant}
             className={variant === 'label' ? styles.label : `${styles.card} ${styles.sentences}`}

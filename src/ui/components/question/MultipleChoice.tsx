@@ -1,6 +1,7 @@
 /** Asks a multiple-choice question: a toggle button for each option, its letter key, and its verdict as an icon and in words. */
 
 import { type ReactNode, useRef } from 'react';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
@@ -47,6 +48,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
   const form = useTextForm();
   const hints = useKeyHints();
   const group = useRef<HTMLFieldSetElement>(null);
+  const announceStatus = useAnnouncedElement('changed');
   const texts = options.map(({ text }) => text);
   // In class, B is a remote's blank button.
   const letters = lettersOf(texts);
@@ -115,7 +117,7 @@ export function MultipleChoice(props: MultipleChoiceProps) {
         </Button>
       )}
       {status !== undefined && (
-        <div className={styles.note} aria-live="polite">
+        <div className={styles.note} ref={announceStatus} data-question-status>
           {status}
         </div>
       )}

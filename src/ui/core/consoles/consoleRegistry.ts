@@ -33,6 +33,8 @@ interface ConsoleRegistryOptions
   readonly offerRestore: (file: File, flags: RestoreFlags) => void;
   /** Replaces the cluster with the single member that `etcd` starts. */
   readonly startMember: NonNullable<ConsoleOptions['startMember']>;
+  /** Called with each new store, before a command can run in it. */
+  readonly onCreate: (store: ConsoleStore, run: Run, messages: () => Messages) => void;
   /** The stored or imported sessions of a run. */
   readonly initialSessions: (run: Run) => Sessions | undefined;
 }
@@ -67,6 +69,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
       };
       store = createConsoles(run, storeOptions, options.initialSessions(run));
       consoles.set(run, store);
+      options.onCreate(store, run, () => messages);
     }
     return store;
   }

@@ -6,6 +6,7 @@ import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
 import type { PortBridge } from '../../core/stores/pageState.ts';
@@ -13,6 +14,7 @@ import { restartFromSnapshot } from './restartFromSnapshot.ts';
 
 export function ExternalClientsBar() {
   const messages = useMessages().externalClientsBar;
+  const announceStatus = useAnnouncedElement('changed');
   const bridge = usePageState((state) => state.portBridge);
   if (bridge === undefined) return undefined;
   const hasPorts = bridge.ports.length > 0 && !bridge.isDisconnected;
@@ -26,7 +28,7 @@ export function ExternalClientsBar() {
     >
       <BannerText>
         <b>{messages.title}</b>{' '}
-        <span className={isBlocked ? styles.urgent : styles.secondary} role="status">
+        <span className={isBlocked ? styles.urgent : styles.secondary} ref={announceStatus}>
           <StatusText bridge={bridge} />
         </span>
       </BannerText>

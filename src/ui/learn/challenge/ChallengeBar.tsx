@@ -8,6 +8,8 @@ import styles from '../../components/Banner.module.css';
 import { Banner } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { joinSentences } from '../../core/announcer/announcer.ts';
+import { useAnnouncedElement, useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
@@ -18,6 +20,7 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useIsWaitingToStart } from './ChallengeHeader.tsx';
+import { useChallengeTitle } from './ChallengeTitle.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 import { RunbookButton } from './RunbookButton.tsx';
@@ -65,6 +68,10 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
   const isWaiting = useIsWaitingToStart();
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
+  useTaskAnnouncement(challenge);
+  const announceResult = useAnnouncedElement();
+  const hintText = challenge?.hints[hint]?.[language];
+  useAnnouncement(hintText && joinSentences([texts.hint(hint + 1, challenge.hints.length), stripMarkup(hintText)]));
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const isRunningOut = isLittleLeft(left, challenge.limit);
@@ -139,7 +146,7 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
     </>
   );
   const footer = (
-    <p ref={hintElement} className={styles.hint} aria-live="polite">
+    <p ref={hintElement} className={styles.hint}>
       {shownHint && (
         <>
           <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
@@ -162,10 +169,20 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
       buttons={!isBrief || verdict !== undefined ? buttons : isRunningOut && rules}
       footer={footer}
     >
-      <p className={styles.text} role="status">
+      <p className={styles.text} ref={announceResult} data-challenge-result>
         <Result {...state} challenge={challenge} />
       </p>
     </Banner>
+  );
+}
+
+function useTaskAnnouncement(challenge: Challenge | undefined): void {
+  const texts = useMessages().challenge;
+  const language = useLanguage();
+  const title = useChallengeTitle();
+  const kind = challenge?.story ? texts.drill : texts.region;
+  useAnnouncement(
+    challenge && stripMarkup(joinSentences([kind, title, challenge.story?.[language] ?? '', challenge.text[language]])),
   );
 }
 

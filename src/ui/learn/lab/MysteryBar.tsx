@@ -6,6 +6,7 @@ import { switchVerdictOf } from '../../../workers/index.ts';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -16,6 +17,7 @@ import { MYSTERIES } from './mystery/mysteries.ts';
 
 export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
   const app = useApp();
+  const announceTask = useAnnouncedElement();
   const run = useRun();
   const messages = useMessages();
   const texts = messages.mystery;
@@ -60,7 +62,7 @@ export function MysteryBar({ mystery }: { readonly mystery: MysteryActivity }) {
       }
       close={status === 'open' ? undefined : { label: texts.close, onClick: () => app.runs.getState().setActivity(SCENE) }}
     >
-      <BannerText role="status">
+      <BannerText ref={announceTask}>
         <b>{texts.numbered(number, MYSTERIES.length)}</b>{' '}
         {status === 'open' ? texts.task(switchVerdictOf(name) === 'stuck') : texts[status](name, rule)}
       </BannerText>

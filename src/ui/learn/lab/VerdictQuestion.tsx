@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { type SwitchVerdict, switchVerdictOf, type UnsafeSwitch } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChangedLine } from '../../components/unsafe/ChangedLine.tsx';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './LabDialog.module.css';
 
@@ -10,6 +11,7 @@ const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
 
 export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwitch; readonly onShowRun: () => void }) {
   const texts = useMessages().lab;
+  const announceVerdict = useAnnouncedElement('changed');
   const [answer, setAnswer] = useState<SwitchVerdict>();
   const { rule, premise, purpose } = texts.switches[name];
   const verdict = switchVerdictOf(name);
@@ -31,7 +33,7 @@ export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwit
           </Button>
         ))}
       </fieldset>
-      <p aria-live="polite">
+      <p ref={announceVerdict}>
         {answer && (
           <>
             <b>{texts.result(answer === verdict, texts.verdicts[verdict])}</b> {verdict !== 'harmless' && texts.whyNeeded}

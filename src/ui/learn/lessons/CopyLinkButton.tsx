@@ -48,9 +48,7 @@ export function CopyLinkButton({ link, isIconOnly }: { readonly link: string; re
         onBlur={() => setStatus((now) => (now === 'copied' ? 'idle' : now))}
       >
         <Icon name={status === 'copied' ? 'check' : 'link'} />
-        <span className={isIconOnly ? 'visually-hidden' : undefined} aria-live="polite">
-          {status === 'copied' ? messages.copied : messages.copy}
-        </span>
+        <span className={isIconOnly ? 'visually-hidden' : undefined}>{status === 'copied' ? messages.copied : messages.copy}</span>
       </Button>
     </>
   );

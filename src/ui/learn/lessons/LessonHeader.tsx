@@ -5,6 +5,7 @@ import { type BilingualText, INTRO_ID, INTRO_SECTIONS, lessonNumber } from '../.
 import { IconButton } from '../../components/Button.tsx';
 import styles from '../../components/TaskHeader.module.css';
 import { TaskHeader } from '../../components/TaskHeader.tsx';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
@@ -47,6 +48,7 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const section = sections.at(-1)?.[language];
   const isProjected = useArrangement((shown) => shown.isProjected);
   const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language, !isProjected)) : '';
+  useAnnouncement(stepText);
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);
   useFocus(container, hasEnding, isTakenOver || where === 'branch');
@@ -80,9 +82,6 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
         />
       )}
       {children}
-      <p className="visually-hidden" aria-live="polite">
-        {stepText}
-      </p>
     </TaskHeader>
   );
 }

@@ -7,10 +7,12 @@ import { loadScene, SCENES } from '../../../lessons/index.ts';
 import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
+import { joinSentences } from '../../core/announcer/announcer.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
-import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { captionEndings } from './captionEndings.ts';
 
@@ -29,6 +31,7 @@ export function SceneTaskBar({ id, isHidden }: { readonly id: string; readonly i
     );
     return () => void watching.then((stop) => stop?.());
   }, [app, scene]);
+  useAnnouncement(!isHidden && scene && joinSentences([scene.title[language], stripMarkup(scene.text[language])]));
   if (scene === undefined || isHidden) return undefined;
 
   return (

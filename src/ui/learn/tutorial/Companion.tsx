@@ -7,6 +7,8 @@ import { Button, IconButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import header from '../../components/TaskHeader.module.css';
 import { TaskHeader } from '../../components/TaskHeader.tsx';
+import { joinSentences } from '../../core/announcer/announcer.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
@@ -15,7 +17,7 @@ import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
 import { Progress } from '../lessons/LessonHeader.tsx';
 import { loadingLessonsOf, openTrackedLesson } from '../lessons/loadingLessons.ts';
@@ -61,12 +63,13 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
   const app = useApp();
   const form = useTextForm();
   const row = useRow();
+  useAnnouncement(row && stripMarkup(joinSentences([localize(language, row.claim), localize(language, row.task)])));
   if (row === undefined) return undefined;
   if (isBrief) return <Commands row={row} isBrief />;
   const related = LESSONS.find(({ id }) => id === row.related);
   return (
     <div className={`${step.step} ${styles.entry}`} data-form={form} data-long>
-      <div aria-live="polite">
+      <div>
         <StepHeading>{localize(language, row.claim)}</StepHeading>
         <p>
           <InlineMarkup>{localize(language, row.task)}</InlineMarkup>

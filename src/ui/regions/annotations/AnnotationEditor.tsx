@@ -5,6 +5,7 @@ import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { answerLetter } from '../../components/question/answerLetters.ts';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, usePageState, useRun, useRunState, useTimedFrame } from '../../core/hooks.ts';
@@ -26,6 +27,7 @@ import { BilingualField } from './BilingualField.tsx';
 
 export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const messages = useMessages().annotations;
+  const announceNote = useAnnouncedElement('changed');
   const language = useLanguage();
   const { actions, arrangement, pageState } = useApp();
   const run = useRun();
@@ -114,7 +116,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
         )}
       </p>
       <footer className={controls.actions}>
-        <span className={styles.note} role="status">
+        <span className={styles.note} ref={announceNote}>
           {error === undefined ? messages.editorTitle(formatClock(at)) : errorText}
         </span>
         {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}

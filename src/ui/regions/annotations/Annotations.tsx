@@ -3,6 +3,8 @@
 import { estimateTextWidth } from '../../../base/index.ts';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { joinSentences } from '../../core/announcer/announcer.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -31,13 +33,17 @@ export function Annotations({ marks, statement, edited }: AnnotationsProps) {
   const hasPanels = useHasInspector();
   const question = marks.find((mark) => mark.type === 'question');
   const canContinue = useCanContinue(marks[0]?.at ?? 0) && hasPanels && question === undefined;
+  const language = useLanguage();
+  useAnnouncement(
+    edited === undefined && joinSentences(marks.map(({ text }) => localize(language, text).slice(0, MAX_TEXT_LENGTH))),
+  );
   if (edited !== undefined) return <AnnotationEditor key={edited === 'new' ? edited : edited.at} mark={edited} />;
   if (marks.length === 0) return undefined;
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
     <div className={styles.current} data-form={form} data-marked={question === undefined ? 'caption' : 'question'}>
       <div className={styles.content} data-can-continue={canContinue || undefined}>
-        <div className={styles.texts} aria-live="polite">
+        <div className={styles.texts}>
           <div className={styles.annotationText}>
             {captions.map((mark, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: two captions may have the same text

@@ -37,7 +37,7 @@ interface ChangesProps {
   readonly placeholder?: ReactNode;
 }
 
-/** It is no live region, because the headline announces the changes. */
+/** It announces nothing, because the headline does. */
 export const Changes = memo(function Changes({ placeholder }: ChangesProps) {
   const { changes } = useMessages();
   const { explanations, outcomes } = useDisclosure();

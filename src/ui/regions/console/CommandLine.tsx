@@ -5,6 +5,7 @@ import { deepEqual, memberName } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { openTxnForm } from '../../core/actions/openTxnForm.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { unreadError } from '../../core/consoles/sessionLines.ts';
@@ -76,6 +77,7 @@ export function CommandLine({
       : isClockWaiting && active === tab.client
         ? messages.console.clockWaits
         : '';
+  useAnnouncement(postponed?.client === tab.client && messages.console.postponed);
   const busy = atLive && tab.session.running !== undefined;
 
   const app = useApp();
@@ -109,11 +111,7 @@ export function CommandLine({
 
   // Only a short note in a wide pane leaves the command its room.
   const hasNoteRow = open && (postponed?.client === tab.client || (!isTouch && (isPresenting || panes.length > 1)));
-  const noteText = note !== '' && (
-    <span className={styles.note} role="status">
-      {note}
-    </span>
-  );
+  const noteText = note !== '' && <span className={styles.note}>{note}</span>;
 
   return (
     <div className={styles.prompt} data-surface data-has-suggestions={hasSuggestionRow || undefined}>

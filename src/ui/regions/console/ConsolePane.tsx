@@ -13,6 +13,7 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
@@ -23,7 +24,6 @@ import { opposingSides } from '../../core/run/partitionSides.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { TouchForm } from './prompt/touchForm.ts';
-import { ResultAnnouncement } from './ResultAnnouncement.tsx';
 import { SessionPane } from './SessionPane.tsx';
 import { useTxnForm } from './txnForm/useTxnForm.tsx';
 import { useCarriedFocus } from './useCarriedFocus.ts';
@@ -37,7 +37,7 @@ interface ConsolePaneProps {
 
 export function ConsolePane({ form }: ConsolePaneProps) {
   const isTouch = form === 'touch';
-  const messages = useMessages().console;
+  const { console: messages, announcements } = useMessages();
   const { stageTool } = useApp();
   const { store, consoles } = useConsoles();
   const { tabs, active } = consoles;
@@ -131,6 +131,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
   const offersSides = atLive && isPartitioned && !hasSides && roles;
   const isFirstAlone = panes.length === 1 && current !== undefined && current === tabs[0];
   const offersSecond = !isTouch && atLive && isFirstAlone && isBlocked(current) && current.session.queue.length === 0;
+  useAnnouncement(offersSecond && announcements.secondConsole);
 
   return (
     <section
@@ -193,7 +194,6 @@ export function ConsolePane({ form }: ConsolePaneProps) {
           );
         })}
       </TouchForm>
-      {!open && tabs.map(({ client, session }) => <ResultAnnouncement key={client} session={session} />)}
     </section>
   );
 }

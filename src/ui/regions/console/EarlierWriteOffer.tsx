@@ -1,6 +1,7 @@
 /** A hint for a write that came too late for a cut-off leader. It is there while the write still waits, and after it has failed. */
 import type { MouseEvent } from 'react';
 import { deepEqual } from '../../../base/index.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -20,7 +21,11 @@ export function EarlierWriteOffer({ tab }: { readonly tab: ConsoleTab }) {
   const write = useFrame((frame) => earlierWriteOf(frame, tab), deepEqual);
   // After a reload, the earlier part of a long run is missing for a while.
   const isReachable = useRunState(({ atLive, missing }) => atLive && (missing?.until ?? 0) <= (write?.sendAt ?? 0));
-  if (write === undefined || !isReachable || !isAllowed || hasChallenge || !explanations || !future) return undefined;
+  const isOffered = write !== undefined && isReachable && isAllowed && !hasChallenge && explanations && future;
+  useAnnouncement(
+    isOffered && messages.announcements.offer(messages.console.steppedDown(write.name), messages.console.sendEarlier),
+  );
+  if (!isOffered) return undefined;
 
   const onClick = (event: MouseEvent): void => {
     // A click on a line of the scrollback would select its request.

@@ -2,6 +2,7 @@
 
 import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useRef } from 'react';
 import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import styles from './CommandLine.module.css';
 import { type EditableLine, editByChord, insert, lineOf, skipToPlaceholder } from './prompt/lineEditing.ts';
@@ -19,6 +20,7 @@ export function InputLine({ editor, sign, label, above, placeholder, suggestsOnT
   const afterKill = useRef<EditableLine>(undefined);
   const shownSign = editor.tab.begun === '' ? sign : '>';
   const search = editor.search.current;
+  useAnnouncement(search?.match);
   const value = search?.query ?? encodeNewlines(session.input);
 
   /** @returns whether the key has been used */
@@ -179,7 +181,7 @@ export function InputLine({ editor, sign, label, above, placeholder, suggestsOnT
           <span className={styles.usage} aria-hidden="true" data-typed={value.replace(/ ?$/, ' ')} data-usage={editor.usage} />
         )}
         {search !== undefined && (
-          <span className={styles.usage} role="status" translate="no" data-typed={value}>
+          <span className={styles.usage} translate="no" data-typed={value}>
             <span>': {encodeNewlines(search.match)}</span>
           </span>
         )}

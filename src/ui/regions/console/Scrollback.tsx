@@ -8,7 +8,6 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual, memberName } from '../../../base/index.ts';
 import {
   isUnknownOutcomeHint,
-  revealedByHint,
   type SessionLine,
   type SessionState,
   settledIndexOf,
@@ -20,7 +19,7 @@ import { FillPromptContext } from '../../components/proposal/ProposedCommand.tsx
 import wholeLines from '../../components/wholeLines.module.css';
 import { fillPrompt } from '../../core/actions/fillPrompt.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
+import { allows } from '../../core/arrangement/disclose.ts';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
@@ -39,7 +38,7 @@ import { groupTables } from './output/outputTables.ts';
 import { landmarksOf } from './output/restingPosition.ts';
 import styles from './output/Scrollback.module.css';
 import { isFoldable, ScrollbackLine } from './output/ScrollbackLine.tsx';
-import { isHintLine, transcriptOf } from './output/transcript.ts';
+import { isHintLine, revealedBy, transcriptOf } from './output/transcript.ts';
 import type { OutputScroll } from './output/useOutputScroll.ts';
 import { hasSelectedText } from './terminalKeys.ts';
 import { TxnFormOffer } from './txnForm/TxnFormOffer.tsx';
@@ -193,7 +192,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
           className={`${wholeLines.lines} ${styles.lines}`}
           role="log"
           data-arrows="own"
-          aria-live="polite"
+          aria-live="off"
           aria-label={label}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
           tabIndex={0}
@@ -232,15 +231,6 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
       </div>
     </FillPromptContext>
   );
-}
-
-/**
- * A file or a link has only the texts of its hints, so any of those may be a diagnosis.
- * @param notice the one other text of that kind
- */
-function revealedBy(line: SessionLine, notice: string): Reveals {
-  if (line.kind === 'said') return line.text === notice ? 'nothing' : 'diagnoses';
-  return line.kind === 'hint' ? revealedByHint(line.hint) : 'nothing';
 }
 
 /** Whether the line is a hint about a write whose outcome was unknown. */

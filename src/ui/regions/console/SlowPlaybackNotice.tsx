@@ -1,6 +1,7 @@
 /** A notice about where to change the speed, for a script that stays slower than real time, as in a lesson or at a fixed speed. */
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../../console/index.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import styles from './SlowPlaybackNotice.module.css';
@@ -24,11 +25,9 @@ export function SlowPlaybackNotice({ session }: { readonly session: SessionState
       setLong(false);
     };
   }, [isSlowScript]);
-  return isLong ? (
-    <p className={styles.slow} role="status">
-      {messages.console.slow(messages.chrome.speedMenu, isAuto ? messages.chrome.auto : messages.chrome.fixed)}
-    </p>
-  ) : undefined;
+  const notice = isLong && messages.console.slow(messages.chrome.speedMenu, isAuto ? messages.chrome.auto : messages.chrome.fixed);
+  useAnnouncement(notice);
+  return notice && <p className={styles.slow}>{notice}</p>;
 }
 
 /** Whether several commands are running or queued, and the current one is waiting neither for input nor on a stream. */

@@ -3,10 +3,14 @@
 import type { Messages } from '../../../i18n/index.ts';
 import { isCommandOf } from '../../core/actions/stepAction.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { allows } from '../../core/arrangement/disclose.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/consoles/consoleRegistry.ts';
+import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
+import { announceOutput } from './announcements/announceOutput.ts';
 import { restrictHint } from './challengeHints.ts';
+import { revealedBy } from './output/transcript.ts';
 import { hasRoomToSplit } from './roomToSplit.ts';
 import { startMember } from './startMember.ts';
 
@@ -29,6 +33,12 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         runInNewBranch: (act) => app.runInNewBranch(() => act(runs.getState().run)),
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (start, consoles, client) => startMember(app, start, consoles, client),
+        onCreate: (store, run, currentMessages) =>
+          announceOutput(store, {
+            messages: currentMessages,
+            isAudible: () => run === runs.getState().run && run.state().phase !== 'starting',
+            isDisclosed: (line) => allows(disclosureOf(app), revealedBy(line, currentMessages().console.shellReset)),
+          }),
         initialSessions: sessions,
       },
       messages,

@@ -5,6 +5,7 @@ import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu } from '../../components/popups/Menu.tsx';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useSequenceView } from '../../core/hooks.ts';
 import { KindFilter } from '../sequence/KindFilter.tsx';
@@ -15,6 +16,7 @@ import { useEventSearch } from './useEventSearch.ts';
 
 export function EventList() {
   const texts = useMessages().events.list;
+  const announceEmpty = useAnnouncedElement();
   const { sequence, toasts } = useApp();
   const filter = useSequenceView((view) => view.filter);
   const { member, text } = useSequenceView((view) => view.listFilter);
@@ -72,7 +74,7 @@ export function EventList() {
       {count > 0 ? (
         <EventRows search={search} current={current} />
       ) : (
-        <p className={styles.empty} role="status">
+        <p className={styles.empty} ref={announceEmpty}>
           {!isSearching && texts.none}
         </p>
       )}

@@ -9,6 +9,7 @@ import { estimateTextWidth } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { Words } from '../../components/Words.tsx';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
@@ -20,6 +21,7 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
 import { PhaseRow } from './PhaseRow.tsx';
+import { useHeadlineAnnouncement } from './useHeadlineAnnouncement.ts';
 import { useOverflowCount } from './useOverflowCount.ts';
 import { useStatus, wordLines } from './useStatus.ts';
 
@@ -69,7 +71,7 @@ export function Headline(props: HeadlineProps) {
   const row = usePhaseRow((each) => each);
   const isMoving = useRunState(({ playing }) => playing && row?.status === 'moving');
   const status = useStatus(!hasList, visit);
-  const { explanation, announcement, userTexts = [] } = status;
+  const { explanation, userTexts = [] } = status;
   const isBox = form === 'box';
   const [box, setBox] = useState<HTMLElement | null>(null);
   const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
@@ -96,6 +98,8 @@ export function Headline(props: HeadlineProps) {
   const hasLines = sentences !== 'none' && status.statement !== '' && !hasCaption;
   const showsStatus = hasLines && isShown;
   const showsReason = hasLines && sentences === 'shown';
+  useHeadlineAnnouncement(status, showsStatus, showsReason);
+  useAnnouncement(mode !== 'none' && chrome.modes[mode]);
   const result =
     showsReason && mode === 'none' && explanation?.activity?.type === 'result' ? explanation.activity.result : undefined;
   const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
@@ -199,12 +203,6 @@ export function Headline(props: HeadlineProps) {
           {actions}
         </div>
       )}
-      <p className="visually-hidden" aria-live="polite">
-        {explanation && status.statement}
-      </p>
-      <p className="visually-hidden" aria-live="polite" data-step-announcement>
-        {showsStatus && announcement}
-      </p>
     </header>
   );
 }

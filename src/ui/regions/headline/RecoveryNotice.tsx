@@ -6,6 +6,7 @@ import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
@@ -23,12 +24,13 @@ export function RecoveryNotice() {
     pageState.setState({ showsRecovery: isShown });
     return () => pageState.setState({ showsRecovery: false });
   }, [pageState, isShown]);
+  useAnnouncement(isShown && texts.what[recovery.problem]?.(recovery));
   if (!isShown) return undefined;
   const { problem, step } = recovery;
   return (
     <section className={styles.notice} aria-label={texts.title} data-recovery={problem}>
       <CloseButton className={styles.dismiss} label={texts.dismiss} title={texts.dismiss} onClick={() => dismiss(key)} />
-      <p role="status">{texts.what[problem]?.(recovery)}</p>
+      <p>{texts.what[problem]?.(recovery)}</p>
       {problem !== 'wiped' && problem !== 'former' && <ExitLine key={key} recovery={recovery} />}
       {step === 'quorum' ? <p>{texts.noQuorum}</p> : step !== undefined && <Steps recovery={recovery} />}
     </section>

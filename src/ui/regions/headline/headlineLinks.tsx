@@ -72,7 +72,7 @@ export function usePendingActions(): Pending | undefined {
 
 export function PendingActions({ count, text }: Pending) {
   return (
-    <span className={styles.pending} data-waiting={count} role="status" title={text}>
+    <span className={styles.pending} data-waiting={count} title={text}>
       {text}
     </span>
   );

@@ -29,8 +29,6 @@ export interface HeadlineStatus {
   readonly isStepCaption?: boolean;
   /** The keys, values, lock names and command lines in the two sentences, which are no glossary terms. */
   readonly userTexts?: readonly string[];
-  /** For screen readers, besides the statement: a step's caption, or the details of a result. */
-  readonly announcement?: string;
 }
 
 /** Returns the large line, and the small line if the picture has it. */
@@ -61,7 +59,6 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
   if (!drawn.headline) return { explanation, statement: '', reason: '' };
 
   const [statement, reason] = wordLines(messages, drawn, explanation);
-  const { why } = explanation;
   const status: HeadlineStatus = {
     explanation,
     statement: revealsStatus ? statement : chrome.withheld,
@@ -74,6 +71,5 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
     ...status,
     reason: stepCaption ?? usualReason,
     isStepCaption: stepCaption !== undefined,
-    announcement: step?.announcement ?? (visit || why.type === 'overwrites' || why.type === 'result' ? reason : ''),
   };
 }

@@ -11,8 +11,6 @@ import { usePublishedFrame, useRun, useRunState } from '../../core/hooks.ts';
 interface StepCaption {
   /** For the small line. Undefined if it would repeat the large one. */
   readonly text: string | undefined;
-  /** For screen readers. Every step has one, because they announce the large line only when it changes. */
-  readonly announcement: string;
   /** The step's reason and result, for `userTextsOf`. */
   readonly facts: unknown;
 }
@@ -30,7 +28,6 @@ export function useStepCaption(shown?: Explanation): StepCaption | undefined {
   const isRepeated = shown !== undefined && subject.type === 'event' && repeats(messages, shown, caption, subject.endedCall);
   return {
     text: isRepeated ? undefined : caption,
-    announcement: caption,
     facts: subject.type === 'event' && [subject.reason, resultOf(run.frame(), subject.endedCall ?? 0)],
   };
 }

@@ -9,6 +9,7 @@ import { type HistoryOperation, latestResult, operationState } from '../../../vi
 import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { TextWithProposals } from '../../components/proposal/ProposedCommand.tsx';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useFrame, usePainter, useRun, useSelection, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
@@ -27,6 +28,7 @@ const OPTION_REACH = 10;
 
 export function ClientHistory() {
   const app = useApp();
+  const announceVerdict = useAnnouncedElement('changed');
   const run = useRun();
   const messages = useMessages();
   const historyMessages = messages.clientHistory;
@@ -82,7 +84,7 @@ export function ClientHistory() {
       {...rootAttributes}
       aria-label={messages.workbench.tabs.history}
     >
-      <p className={styles.verdict} role="status" data-verdict={verdict?.type}>
+      <p className={styles.verdict} ref={announceVerdict} data-verdict={verdict?.type}>
         {verdictTexts && (
           <>
             <strong>{verdictTexts.title}</strong> {historyMessages.sentences([verdictTexts.sentence, ...scope])}

@@ -1,5 +1,6 @@
 /** The legend of the log's progress markers, the choice between several leaders, and the latest step of a log repair. */
 import { deepEqual } from '../../../base/index.ts';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useFrame, useRunState } from '../../core/hooks.ts';
 import { describeRepair, simultaneousRepairs } from './describeRepair.ts';
@@ -23,6 +24,7 @@ export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
   );
   const repair = useFrame((frame) => describeRepair(text, frame, leader, selected));
   const simultaneous = useFrame((frame) => simultaneousRepairs(frame, leader, selected), deepEqual);
+  useAnnouncement(!isPlaying && repair, 'changed');
   const select = (member: number) => selection.getState().select({ type: 'member', member });
   const shown = leaders.find(({ ordinal }) => ordinal === leader);
   return (
@@ -43,7 +45,7 @@ export function ProgressCaption({ leader, selected }: ProgressCaptionProps) {
             </button>
           ))}
       </p>
-      <p className={styles.step} aria-live={isPlaying ? 'off' : 'polite'}>
+      <p className={styles.step}>
         {repair ?? (shown === undefined ? text.noLeader : text.definitions)}
         {simultaneous.length > 0 && (
           <span className={styles.simultaneous} data-action="simultaneous">

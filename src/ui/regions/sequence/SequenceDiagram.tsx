@@ -3,6 +3,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatEvent } from '../../../i18n/index.ts';
 import type { SequenceEvent, SequenceExchange } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { usePainter, useSequenceView } from '../../core/hooks.ts';
 import { createController } from './controller.ts';
@@ -14,6 +15,7 @@ import { useDiagramSurface } from './useDiagramSurface.ts';
 
 export function SequenceDiagram() {
   const app = useApp();
+  const announceCaption = useAnnouncedElement('changed');
   const messages = useMessages();
   const texts = messages.sequence;
   const controller = useMemo(() => createController(app), [app]);
@@ -67,7 +69,9 @@ export function SequenceDiagram() {
       {hasDetails && <DetailTools controller={controller} />}
       {exchange !== undefined && <DecidingPath exchange={exchange} />}
       <div className={hasCaption && (hasDetails || caption !== '') ? styles.caption : 'visually-hidden'}>
-        <p role="status">{caption}</p>
+        <p ref={announceCaption} data-caption>
+          {caption}
+        </p>
         {caption === '' && hasDetails && <p>{isFolded ? texts.folded : texts.hint}</p>}
         {hasCaption && caption !== '' && (
           <Button className={styles.inspect} onClick={() => app.inspect()}>

@@ -37,7 +37,7 @@ async function open(goal: string, changes: Partial<Challenge> = {}) {
     return {
       title: bar.querySelector('[data-region="challengeHeader"] p')?.textContent.trim(),
       isWaiting: bar.textContent.includes('Waiting for you'),
-      result: bar.querySelector('[role="status"]')?.textContent,
+      result: bar.querySelector('[data-challenge-result]')?.textContent,
       reset: bar.querySelector('[data-action="beginAgain"]')?.textContent,
       rules: bar.querySelector('summary')?.textContent,
     };

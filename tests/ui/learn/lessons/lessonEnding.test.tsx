@@ -13,6 +13,7 @@ import { stateAt } from '../../../../src/ui/learn/lessons/player/lessonState.ts'
 import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
 import { PrerequisiteLink } from '../../../../src/ui/learn/practice/PrerequisiteLink.tsx';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
+import { listenToAnnouncer } from '../../announcements.ts';
 import { createTestRoot } from '../../testRoot.ts';
 import { createInlineApp } from '../tutorial/inlineApp.ts';
 
@@ -45,9 +46,11 @@ test.each([false, true])('screen readers get the score only if it is shown (clas
   player.store.setState({ current });
   if (isProjected) app.overlay.getState().open('projector');
   const score = ENGLISH.lessons.score(resultOf(current));
-  const header = await render(app, <LessonHeader>{undefined}</LessonHeader>);
+  const announcements = listenToAnnouncer();
+  await render(app, <LessonHeader>{undefined}</LessonHeader>);
   const ending = await render(app, <LessonEnd current={current} isBrief={false} />);
-  expect(header.textContent.includes(score)).toBe(!isProjected);
+  await expect.poll(() => announcements).not.toEqual([]);
+  expect(announcements.join().includes(score)).toBe(!isProjected);
   expect(ending.textContent.includes(score)).toBe(!isProjected);
 });
 

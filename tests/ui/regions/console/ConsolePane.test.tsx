@@ -12,6 +12,7 @@ import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
+import { listenToAnnouncer } from '../../announcements.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -291,7 +292,7 @@ it('the focus follows a tab that an arrow key moves beside a watch', { tags: 'lo
 
 it('a hidden watch shows its name, its newest event and its failure', { tags: 'long' }, async () => {
   const label = () => textsOf('[role="tab"][data-client="1"]')[0]?.replace(ENGLISH.console.newOutput, '').trim();
-  const hiddenOutput = () => textsOf('[aria-live] samp');
+  const hiddenOutput = () => textsOf('[data-hidden-output] samp');
   await enter('watch /cron/ --prefix');
   await advanceBy(200_000);
   await act(async () => {
@@ -325,9 +326,9 @@ it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, as
   await type('get name --pr');
   await press('Tab');
   expect(input().value).toBe('get name --pr');
-  const completions = () => [...page.querySelectorAll('[role="status"] button')].map((button) => button.textContent);
+  const completions = () => [...page.querySelectorAll('[data-listed] button')].map((button) => button.textContent);
   expect(completions()).toEqual(['--prefix', '--print-value-only']);
-  await act(async () => page.querySelector<HTMLButtonElement>('[role="status"] button')?.click());
+  await act(async () => page.querySelector<HTMLButtonElement>('[data-listed] button')?.click());
   expect(input().value).toBe('get name --prefix ');
   expect(completions()).toEqual([]);
 });
@@ -379,7 +380,7 @@ it('suggestions write a command, count as typing, and neither run nor announce i
   await act(() => vi.advanceTimersByTimeAsync(200));
   await choose('--lease=0000000000000abc 8 s left');
   expect([input().value, output()]).toEqual(['put secret 1 --lease=0000000000000abc ', []]);
-  expect(page.querySelector('[data-suggestions]')?.closest('[role="status"], [aria-live]')).toBeNull();
+  expect(page.querySelector('[data-suggestions]')?.closest('[data-listed]')).toBeNull();
 
   await type('get se');
   expect(suggested()).toEqual(['secret']);
@@ -467,20 +468,21 @@ it('does not move the caret during typing, even after a key that changed nothing
 
 it('offers to run a line that is queued behind a watch in a second console', { tags: 'long' }, async () => {
   await enter('watch size', 'put size 3');
-  await act(async () => page.querySelector<HTMLElement>('[role="status"] button')?.click());
+  await act(async () => page.querySelector<HTMLElement>('[data-queued] button')?.click());
   await advanceBy(200_000);
   await press('c', { ctrlKey: true });
   expect(output()).toEqual(['n1 $ watch size', 'PUT', 'size', '3', '^C', 'n2 $ put size 3', 'OK']);
 });
 
 it('announces results while collapsed, and a timeout without its JSON', { tags: 'long' }, async () => {
-  const announced = async (line: string) => {
+  const announcements = listenToAnnouncer();
+  for (const line of ['put a 1', 'put a 2 --command-timeout=5ms']) {
     await act(async () => app.actions.runCommand(line));
     await advanceBy(200_000);
-    return page.querySelector('[aria-live]')?.textContent;
-  };
-  expect(await announced('put a 1')).toBe('put a 1\nOK');
-  expect(await announced('put a 2 --command-timeout=5ms')).toBe('put a 2 --command-timeout=5ms\nError: context deadline exceeded');
+  }
+  await expect
+    .poll(() => announcements.slice(-2))
+    .toEqual(['put a 1: OK', expect.stringMatching(/^put a 2 --command-timeout=5ms: Error: context deadline exceeded[^{]*$/)]);
   await press('/', {}, document.body);
   expect(page.querySelector('[data-diagnostic]')?.getAttribute('aria-hidden')).toBe('true');
 });

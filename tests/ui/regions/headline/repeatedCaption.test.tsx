@@ -50,11 +50,10 @@ it.each([
   ['a timeout', ['fault isolate 3', 'put a 1 --endpoints=n3:2379 --command-timeout=100ms']],
   ['a put whose large line names its client', ['watch a', 'put a 1']],
   ['a lock, whose calls have the same result', ['lock m']],
-])('the last step of %s has the normal small line, and is announced', async (_name, lines) => {
-  const { explanation, reason, isStepCaption, announcement } = (await statusesAtResults(...lines)).at(-1) ?? {};
+])('the last step of %s has the normal small line', async (_name, lines) => {
+  const { explanation, reason, isStepCaption } = (await statusesAtResults(...lines)).at(-1) ?? {};
   expect(reason).toBe(explanation && formatHeadline(ENGLISH, explanation).reason);
   expect(isStepCaption).toBe(false);
-  expect(announcement).toBeTruthy();
 });
 
 it('a result that the large line does not state keeps its caption', async () => {

@@ -14,6 +14,7 @@ import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/Insp
 import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
+import { listenToAnnouncer } from '../../announcements.ts';
 import { createSceneRun, put, type Scene } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 import { openCluster } from '../headline/typedCluster.ts';
@@ -21,6 +22,7 @@ import { openCluster } from '../headline/typedCluster.ts';
 async function open(scene: Scene, run = createSceneRun(scene)) {
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun(scene));
   const page = document.createElement('div');
+  const announcements = listenToAnnouncer();
   createTestRoot(page, { usesAct: false }).render(
     <AppProvider app={app}>
       <InspectorPanel />
@@ -39,10 +41,7 @@ async function open(scene: Scene, run = createSceneRun(scene)) {
       const button = await vi.waitUntil(() => [...page.querySelectorAll('button')].find(isNamed), { timeout: WAIT_TIMEOUT_MS });
       button.click();
     },
-    announces: (text: string) =>
-      vi.waitFor(() => expect(page.querySelector('.visually-hidden[aria-live]')?.textContent).toBe(text), {
-        timeout: WAIT_TIMEOUT_MS,
-      }),
+    announces: (text: string) => vi.waitFor(() => expect(announcements.at(-1)).toBe(text), { timeout: WAIT_TIMEOUT_MS }),
     text: () => page.textContent,
   };
 }
@@ -186,11 +185,11 @@ it('opens a member on its state, with one fold at a time while docked and all fo
 it('announces each new selection, and names the command in a forwarded proposal', async () => {
   const { run, select, announces, text } = await open('open');
   select({ type: 'member', member: 2 });
-  await announces('n2 follower in term 2');
+  await announces('n2. follower in term 2');
   run.act(put(3, 2, 'a', '1'));
   await run.advanceTo(run.frame().time + 3_000);
   select(flightItem(run, ({ from }) => from === 2));
-  await announces('Forwarded proposal n2 → n1 · in flight');
+  await announces('Forwarded proposal. n2 → n1 · in flight');
   expect(text()).toContain('put a 1');
 });
 

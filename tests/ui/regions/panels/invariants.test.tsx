@@ -20,6 +20,7 @@ import type { Run } from '../../../../src/workers/index.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { crash, isolate, journalOf, restart, type Script, scenarioWith, send, write } from '../../../sim/checkers/monitoredRun.ts';
 import { get } from '../../../sim/support.ts';
+import { listenToAnnouncer } from '../../announcements.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
@@ -74,6 +75,7 @@ it('stops once at each violation in the past, and not at those before the run op
 });
 
 it('returns to a violation that is reported late, shows its facts, and links them to the inspector', async () => {
+  const announcements = listenToAnnouncer();
   const run = await open('count-only-own-vote', { openAt: 1 });
   const { app, page, shown } = await render(run);
   await shown('[data-invariant]');
@@ -87,7 +89,7 @@ it('returns to a violation that is reported late, shows its facts, and links the
   const [violation] = run.state().violations;
   expect(run.playhead()).toBe(violation?.time);
   expect(app.arrangement.getState().panels).toEqual(['invariants']);
-  expect((await shown('[data-violation-alert]')).textContent).toBe('Paused at a violation of Election Safety.');
+  await expect.poll(() => announcements).toEqual(['Paused at a violation of Election Safety.']);
   const view = await shown('[data-violation="electionSafety"]');
   expect(view.textContent).toMatch(/n\d became leader of term (\d).*but.*n\d became leader of term \1.*votes of a majority/);
   await shown('[data-invariant="electionSafety"][data-holds="false"]');

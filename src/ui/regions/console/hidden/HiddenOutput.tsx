@@ -1,4 +1,4 @@
-/** One line above the prompt with the newest watch event or error of a pane's hidden sessions. Screen readers announce it. */
+/** One line above the prompt with the newest watch event or error of a pane's hidden sessions. */
 import { useClientName, useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { useRunState } from '../../../core/hooks.ts';
@@ -12,7 +12,7 @@ export function HiddenOutput({ tabs }: { readonly tabs: readonly ConsoleTab[] })
   const output = atLive ? newestUnread(tabs) : undefined;
   const outcome = output?.program.end?.outcome;
   return (
-    <div className={styles.box} aria-live="polite" aria-atomic="true" data-hidden-output>
+    <div className={styles.box} data-hidden-output>
       {output !== undefined && (
         <p className={styles.line}>
           {programOf(clientName(output.client), output.program.name, outcome && outcomes[outcome])}

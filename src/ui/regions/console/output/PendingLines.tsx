@@ -2,6 +2,7 @@
  * The end of the scrollback: the lines that are queued behind the running command, and those of an unfinished multi-line command.
  */
 import { waitingCommands } from '../../../../console/index.ts';
+import { useAnnouncement } from '../../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import styles from './Scrollback.module.css';
@@ -21,19 +22,19 @@ interface PendingLinesProps {
 }
 
 export function PendingLines({ id, tab: { session, begun }, prompt, isLive, onMoveQueue }: PendingLinesProps) {
-  const messages = useMessages().console;
+  const { console: messages, announcements } = useMessages();
+  useAnnouncement(onMoveQueue !== undefined && announcements.queued(messages.moveQueue));
   const queued = waitingCommands(session.queue);
   const begunLines = begun.split('\n').slice(0, -1);
   return (
     <>
       {isLive && queued.length > 0 && (
-        // A screen reader would repeat the whole queue whenever a line leaves it.
-        <div className={styles.queue} data-landmark={begun === '' ? 'queue' : undefined} aria-live="off">
+        <div className={styles.queue} data-landmark={begun === '' ? 'queue' : undefined}>
           {queued.slice(0, MAX_QUEUED_LINES).map((text, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the lines have no identity and no state
             <div key={at} className={styles.line} data-queued>
               <span translate="no">{prompt + text.trimEnd()}</span>{' '}
-              <span className={styles.queueNote} role={at === 0 && onMoveQueue !== undefined ? 'status' : undefined}>
+              <span className={styles.queueNote}>
                 {messages.queued}{' '}
                 {at === 0 && onMoveQueue !== undefined && (
                   <button type="button" className={styles.more} onClick={onMoveQueue}>

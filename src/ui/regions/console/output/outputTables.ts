@@ -74,6 +74,15 @@ export function summarizeStatus(lines: readonly TableLine[]): StatusSummary | un
   };
 }
 
+export function readTable(lines: readonly TableLine[]): {
+  readonly headings: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+} {
+  const [headings = [], ...rows] = lines.filter((line) => !isBorder(line)).map(cellsOf);
+  // etcdctl wraps a long cell onto lines whose first cell is empty.
+  return { headings, rows: rows.filter(([first]) => first !== '') };
+}
+
 function cellsOf({ text }: TableLine): readonly string[] {
   return text
     .split('|')

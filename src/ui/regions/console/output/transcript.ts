@@ -1,5 +1,6 @@
 /** Turns a session's lines into those that a console shows. */
-import type { SessionLine } from '../../../../console/index.ts';
+import { revealedByHint, type SessionLine } from '../../../../console/index.ts';
+import type { Reveals } from '../../../core/arrangement/disclose.ts';
 
 /** The first line of the usage, which etcdctl prints after an error in a flag. */
 const USAGE_START = 'NAME:';
@@ -23,4 +24,13 @@ export function transcriptOf(lines: readonly SessionLine[]): readonly SessionLin
 /** A file or a link has only the texts of its hints. */
 export function isHintLine({ kind }: SessionLine): boolean {
   return kind === 'hint' || kind === 'said';
+}
+
+/**
+ * A file or a link has only the texts of its hints, so any of those may be a diagnosis.
+ * @param notice the one other text of that kind
+ */
+export function revealedBy(line: SessionLine, notice: string): Reveals {
+  if (line.kind === 'said') return line.text === notice ? 'nothing' : 'diagnoses';
+  return line.kind === 'hint' ? revealedByHint(line.hint) : 'nothing';
 }

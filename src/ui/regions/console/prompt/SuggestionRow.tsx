@@ -1,11 +1,15 @@
 /** The prompt's suggestions: one row that is a single tab stop, or after Tab a list that screen readers announce. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { joinSentences } from '../../../core/announcer/announcer.ts';
+import { useAnnouncement } from '../../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import styles from './SuggestionRow.module.css';
 import type { LineEditor } from './useLineEditor.ts';
 
 /** Before Tab lists them all. */
 const MAX_SHOWN = 12;
+/** Tab steps through the others. */
+const MAX_ANNOUNCED = 12;
 
 /**
  * The row shows in an empty, idle console, and once it has something to complete. It then keeps its height until the line is
@@ -25,6 +29,8 @@ export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
   const row = useRef<HTMLDivElement>(null);
   const isScrolled = useRef(false);
   const shown = isListed ? items : items.slice(0, MAX_SHOWN);
+  const names = items.slice(0, MAX_ANNOUNCED).map(({ text }) => text);
+  useAnnouncement(isListed && (current?.text ?? joinSentences([messages.completions(items.length), names.join(', ')])));
 
   // Scrolling forces a layout, so most keystrokes skip it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: other suggestions are shown from their start
@@ -44,14 +50,12 @@ export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
 
   return (
     <div
-      // A live region is announced when it is inserted, not when an element gets its role.
-      key={String(isListed)}
       ref={row}
       className={styles.row}
       data-suggestions
-      {...(isListed
-        ? { role: 'status', 'aria-label': messages.completions(items.length) }
-        : { role: 'toolbar', 'aria-label': messages.suggestions })}
+      data-listed={isListed || undefined}
+      role="toolbar"
+      aria-label={isListed ? messages.completions(items.length) : messages.suggestions}
       onScroll={({ currentTarget }) => {
         isScrolled.current = currentTarget.scrollLeft > 0;
       }}

@@ -130,11 +130,7 @@ export function TxnForm({ member, endpoints, onRun, onClose }: TxnFormProps) {
       onPointerDown={noteTyping}
     >
       <div className={styles.parts}>
-        {omitted.length > 0 && (
-          <p className={styles.omitted} role="status">
-            {texts.omitted(omitted)}
-          </p>
-        )}
+        {omitted.length > 0 && <p className={styles.omitted}>{texts.omitted(omitted)}</p>}
         {renderPart('compare', draft.compare, BLANK_COMPARE, CompareFields)}
         {renderPart('success', draft.success, BLANK_OPERATION, OperationFields)}
         {renderPart('failure', draft.failure, BLANK_OPERATION, OperationFields)}

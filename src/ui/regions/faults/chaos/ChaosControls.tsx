@@ -2,6 +2,7 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
+import { useAnnouncedElement } from '../../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { parseWholeNumber } from '../../../core/format/parseWholeNumber.ts';
 import { useFrame, usePublishedFrame, useRun, useRunState } from '../../../core/hooks.ts';
@@ -15,6 +16,7 @@ const FIELDS = [
 
 export function ChaosControls({ close }: { readonly close: () => void }) {
   const messages = useMessages().chaos;
+  const announceEnd = useAnnouncedElement('changed');
   const app = useApp();
   const run = useRun();
   const id = useId();
@@ -84,7 +86,7 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
           {until === undefined ? messages.start : messages.stop}
         </button>
       </div>
-      <div className={styles.row} role="status">
+      <div className={styles.row} ref={announceEnd}>
         {wasStopped && <span>{canHeal ? messages.faultsRemain : messages.stopped}</span>}
         {wasStopped && canHeal && (
           <Button kind="primary" onClick={heal}>

@@ -2,6 +2,8 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
+import { announce, joinSentences } from '../../../core/announcer/announcer.ts';
+import { plainTextOf } from '../../../core/announcer/useAnnouncement.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
@@ -25,7 +27,6 @@ export function InspectorPanel() {
   const { selection } = useApp();
   const { explanations } = useDisclosure();
   const selected = useSelection(({ selected }) => (selected?.type === 'question' && !explanations ? undefined : selected));
-  const [announcement, setAnnouncement] = useState('');
   const [titleSlot, setTitleSlot] = useState<HTMLElement | null>(null);
   const heading = (
     <>
@@ -48,12 +49,9 @@ export function InspectorPanel() {
   return (
     <Panel panel="inspector" heading={heading}>
       {/* The key discards the previous item's query results and scroll position. */}
-      <Body key={JSON.stringify(selected)} type={selected?.type} titleSlot={titleSlot} onTitle={setAnnouncement}>
+      <Body key={JSON.stringify(selected)} type={selected?.type} titleSlot={titleSlot}>
         {viewOf(selected)}
       </Body>
-      <p className="visually-hidden" aria-live="polite">
-        {announcement}
-      </p>
     </Panel>
   );
 }
@@ -87,13 +85,11 @@ function viewOf(item: Selectable | undefined): ReactNode {
 interface BodyProps {
   readonly type: Selectable['type'] | undefined;
   readonly titleSlot: HTMLElement | null;
-  /** Called once, when the view's title has loaded. Later changes are not reported, so that playback stays silent. */
-  readonly onTitle: (title: string) => void;
   readonly children: ReactNode;
 }
 
 /** Holds a view. A link in the view replaces it, so the panel takes over the focus. */
-function Body({ type, titleSlot, onTitle, children }: BodyProps) {
+function Body({ type, titleSlot, children }: BodyProps) {
   const body = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = body.current;
@@ -102,19 +98,21 @@ function Body({ type, titleSlot, onTitle, children }: BodyProps) {
       if (focused) focusPanel(focused);
     };
   }, [titleSlot]);
+  // The view is announced once, when its title has loaded, so that playback does not repeat it.
   useEffect(() => {
     if (titleSlot === null) return;
-    const reportTitle = () => {
-      const title = titleSlot.textContent.trim();
-      if (!title) return;
+    const announceView = () => {
+      const title = plainTextOf(titleSlot);
+      if (title === '') return;
       observer.disconnect();
-      onTitle(title);
+      const answer = body.current?.querySelector('p[data-why]');
+      announce(joinSentences([title, answer ? plainTextOf(answer) : '']));
     };
-    const observer = new MutationObserver(reportTitle);
+    const observer = new MutationObserver(announceView);
     observer.observe(titleSlot, { childList: true, subtree: true });
-    reportTitle();
+    announceView();
     return () => observer.disconnect();
-  }, [titleSlot, onTitle]);
+  }, [titleSlot]);
   return (
     <div ref={body} className={styles.body} data-inspected={type ?? 'nothing'}>
       <TitleSlot value={titleSlot}>{children}</TitleSlot>

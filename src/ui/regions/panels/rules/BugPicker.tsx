@@ -3,12 +3,14 @@ import { useState } from 'react';
 import { explainPick } from '../../../../i18n/index.ts';
 import { brokenUse, type Decision } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
+import { useAnnouncedElement } from '../../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useActivity } from '../../../core/hooks.ts';
 import styles from './RulesPanel.module.css';
 
 export function BugPicker({ decision }: { readonly decision: Decision | undefined }) {
   const { runs } = useApp();
+  const announcePick = useAnnouncedElement('changed');
   const messages = useMessages();
   const mystery = useActivity((activity) => (activity.type === 'mystery' ? activity : undefined));
   const [pickedId, setPickedId] = useState<string>();
@@ -27,7 +29,7 @@ export function BugPicker({ decision }: { readonly decision: Decision | undefine
       <Button aria-disabled={decision === undefined} onClick={pick}>
         {messages.mystery.pick}
       </Button>
-      <p aria-live="polite" data-pick>
+      <p ref={announcePick} data-pick>
         {isExplained && explainPick(messages, decision)}
       </p>
     </div>

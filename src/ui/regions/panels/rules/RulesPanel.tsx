@@ -5,6 +5,7 @@ import { memberName } from '../../../../base/index.ts';
 import { explainUse, ruleName } from '../../../../i18n/index.ts';
 import { type AnyRule, brokenUse, decidingRules } from '../../../../view/index.ts';
 import { IconButton } from '../../../components/Button.tsx';
+import { useAnnouncedElement } from '../../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useShownSwitches } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -23,6 +24,7 @@ import { useDecision } from './useDecision.ts';
 
 export function RulesPanel() {
   const messages = useMessages();
+  const announceStatus = useAnnouncedElement('changed');
   const texts = messages.rules;
   const unsafe = useShownSwitches(useRun().scenario.unsafe);
   const showsDepartures = usePageState((page) => page.showsDepartures);
@@ -90,7 +92,7 @@ export function RulesPanel() {
             ))}
           </fieldset>
         )}
-        <p role="status" title={status}>
+        <p ref={announceStatus} data-rules-status title={status}>
           {status} {decision && use && <span className="visually-hidden">{explainUse(messages, decision.member, use).full}</span>}
         </p>
         {current !== undefined &&

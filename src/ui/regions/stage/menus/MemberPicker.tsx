@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../../components/Button.tsx';
 import { Icon } from '../../../components/Icon.tsx';
+import { useAnnouncement } from '../../../core/announcer/useAnnouncement.ts';
 import styles from './MemberPicker.module.css';
 
 export interface MemberPickerSpec {
@@ -22,6 +23,7 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
   useEffect(() => confirmButton.current?.focus(), []); // the menu item that had the focus is gone
   const selected = choice.members.map(({ ordinal }) => ordinal).filter((ordinal) => !deselected.includes(ordinal));
   const { text, note, act } = choice.actionFor(selected);
+  useAnnouncement(note, 'changed');
   return (
     <div className={styles.choice}>
       <p className={styles.title}>{choice.title}</p>
@@ -43,9 +45,7 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
           </Button>
         ))}
       </div>
-      <p className={styles.note} role="status">
-        {note}
-      </p>
+      <p className={styles.note}>{note}</p>
       <Button ref={confirmButton} kind="primary" data-cluster-action="together" aria-disabled={act === undefined} onClick={act}>
         {text}
       </Button>

@@ -13,7 +13,7 @@ export function SidesNote({ fontSize }: { readonly fontSize: number }) {
   const timeouts = useTimedFrame(({ time, timing }) => Math.floor((time - since) / timing.electionTimeout));
   if (rect === undefined || (timeouts > 0 && !isClockWaiting)) return undefined;
   return (
-    <p className={styles.note} role="status" style={{ left: rect.x, top: rect.y, width: rect.width, fontSize }}>
+    <p className={styles.note} style={{ left: rect.x, top: rect.y, width: rect.width, fontSize }}>
       {isClockWaiting ? messages.clockWaits : messages.howToChooseSides}
     </p>
   );

@@ -20,8 +20,8 @@ export function ExpandedWhy({ subject }: { readonly subject: WhySubject }) {
     return () => observer.disconnect();
   }, []);
   return (
-    <div ref={box} className={styles.explanation} aria-live="polite">
-      <Why subject={subject} />
+    <div ref={box} className={styles.explanation}>
+      <Why subject={subject} isAnnounced />
     </div>
   );
 }

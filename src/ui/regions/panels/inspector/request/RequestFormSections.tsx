@@ -126,7 +126,7 @@ function Copy({ name, text }: { readonly name: string; readonly text: () => stri
       onClick={() => void copyTextToClipboard(text()).then(setCopied)}
       onBlur={() => setCopied(false)}
     >
-      <span aria-live="polite">{isCopied ? messages.copied : messages.copy}</span>
+      {isCopied ? messages.copied : messages.copy}
     </button>
   );
 }

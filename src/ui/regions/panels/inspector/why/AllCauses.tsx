@@ -90,7 +90,7 @@ export function OtherCandidates({
           </Button>
         ))}
       </div>
-      <div className={styles.nested} aria-live="polite">
+      <div className={styles.nested}>
         {chosen !== 0 && <AllCauses key={chosen} subject={{ type: 'election', term, other: chosen }} time={time} />}
       </div>
     </>

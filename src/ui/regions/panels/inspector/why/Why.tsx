@@ -3,6 +3,8 @@
 import { type ReactNode, useId } from 'react';
 import type { WhySubject } from '../../../../../view/index.ts';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
+import { joinSentences } from '../../../../core/announcer/announcer.ts';
+import { useAnnouncement } from '../../../../core/announcer/useAnnouncement.ts';
 import { useRunState } from '../../../../core/hooks.ts';
 import { LinkButton } from '../parts/parts.tsx';
 import { useAsk } from '../parts/useFollowCause.ts';
@@ -12,13 +14,14 @@ import { useAnswer } from './useAnswer.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 import styles from './Why.module.css';
 
-export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
+export function Why({ subject, isAnnounced = false }: { readonly subject: WhySubject; readonly isAnnounced?: boolean }): ReactNode {
   const texts = useWhyTexts();
   const headingId = useId();
   const answer = useAnswer(subject);
   const ask = useAsk(subject);
   const askForCauses = useAsk(subject, true);
   const isPartMissing = useRunState((state) => state.isPartMissing);
+  useAnnouncement(isAnnounced && answer && joinSentences([texts.question(answer.question), texts.answer(answer.summary)]));
   if (answer === undefined) return isPartMissing ? <ChunkError /> : null;
   return (
     <section className={styles.why} aria-labelledby={headingId} data-why={subject.type}>
