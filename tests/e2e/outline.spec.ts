@@ -72,9 +72,10 @@ test('every Tab stop can be seen and heard, with a console and a partition, and 
   await actionButton(page, 'split').click();
   await advanceBy(page, 3 * SECOND);
   await expectGoodTabStops(page);
-  for (const view of ['store', 'sequence', 'timeline', 'rules'] as const) {
+  for (const view of ['store', 'sequence', 'timeline', 'events', 'rules'] as const) {
     await openView(page, view);
     await ready(page);
+    if (view === 'events') await expectOutline(page, [headings.view, ENGLISH.workbench.tabs.events]);
     await expectGoodTabStops(page);
   }
 });

@@ -100,13 +100,13 @@ test('a high window opens the console, and a watch that is left stays in view wh
   await reload();
   await expect(logs).toBeVisible();
   await expect(prompt(page)).not.toBeFocused();
-  await expect(page.getByText('to type')).toBeVisible();
+  await expect(page.getByText('/ to type')).toBeVisible();
 
   await test.step('once closed, it stays closed until a click', async () => {
     await closeConsole(page);
     await reload();
     await expect(logs).toBeHidden();
-    await page.getByText('to type').click();
+    await page.getByText('/ to type').click();
     await expect(prompt(page)).toBeFocused();
   });
 

@@ -50,5 +50,5 @@ export const classroom = {
   vote: (letter: string, counts: readonly number[]) => `${letter}: ${counts.join(', then ')}`,
   blank: 'The screen is blank. Press any key to return.',
   fullScreenRefused: 'For full screen, press F5 in the projector’s window.',
-  keys: 'Keys: → next, ← back, Enter close the question, B blank',
+  keys: (hasBlankKey: boolean) => `Keys: → next, ← back, Enter close the question${hasBlankKey ? ', B blank' : ''}`,
 };

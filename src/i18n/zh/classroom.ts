@@ -50,5 +50,5 @@ export const classroom: typeof english = {
   vote: (letter, counts) => `${letter}：${counts.join('，之后 ')}`,
   blank: '已黑屏，按任意键恢复。',
   fullScreenRefused: '要进入全屏，请在投影窗口按 F5。',
-  keys: '快捷键：→ 下一步，← 后退，Enter 结束作答，B 黑屏',
+  keys: (hasBlankKey) => `快捷键：→ 下一步，← 后退，Enter 结束作答${hasBlankKey ? '，B 黑屏' : ''}`,
 };

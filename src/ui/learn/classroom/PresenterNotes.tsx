@@ -10,6 +10,8 @@ import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
+import { parseSettings } from '../../core/stores/settings.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { closingLabel, FULL_SCREEN_REQUEST, type PresenterCommand, type ProjectorState } from './channelProtocol.ts';
 import styles from './PresenterNotes.module.css';
@@ -151,7 +153,9 @@ function requestFullScreen(): boolean {
 function Buttons({ projectorState, press }: PartProps) {
   const [refusedAt, setRefusedAt] = useState<number>();
   const isRefused = refusedAt === projectorState.position;
-  useRemote(press, projectorState.isBlank, () => setRefusedAt(requestFullScreen() ? undefined : projectorState.position));
+  const [hasBlankKey] = useState(() => parseSettings(WEB_STORAGE.settings.read()).singleKeyShortcuts ?? true);
+  const enterFullScreen = () => setRefusedAt(requestFullScreen() ? undefined : projectorState.position);
+  useRemote(press, projectorState.isBlank, enterFullScreen, hasBlankKey);
   useShortcut('notesReveal', () => press({ type: 'reveal' }));
   const messages = useMessages().classroom;
   const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
@@ -176,7 +180,7 @@ function Buttons({ projectorState, press }: PartProps) {
       )}
       {button('reveal', messages[isQuestionOpen ? closingLabel(projectorState) : 'reveal'], isQuestionOpen ? 'primary' : undefined)}
       <span className={styles.keys} role={isRefused ? 'alert' : undefined}>
-        {isRefused ? <strong>{messages.fullScreenRefused}</strong> : messages.keys}
+        {isRefused ? <strong>{messages.fullScreenRefused}</strong> : messages.keys(hasBlankKey)}
       </span>
       {button('end', messages.end, 'quiet')}
     </footer>

@@ -3,10 +3,16 @@ import { useEffect } from 'react';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import type { PresenterCommand } from './channelProtocol.ts';
 
-export function useRemote(press: (command: PresenterCommand) => void, isBlank: boolean, enterFullScreen: () => void): void {
+/** @param hasBlankKey false in a window without the app's settings store, if single-key shortcuts are off */
+export function useRemote(
+  press: (command: PresenterCommand) => void,
+  isBlank: boolean,
+  enterFullScreen: () => void,
+  hasBlankKey = true,
+): void {
   useShortcut('classNext', () => press({ type: 'next' }));
   useShortcut('classBack', () => press({ type: 'back' }));
-  useShortcut(isBlank ? 'classUnblank' : 'classBlank', () => press({ type: 'blank' }));
+  useShortcut(isBlank ? 'classUnblank' : 'classBlank', () => press({ type: 'blank' }), isBlank || hasBlankKey);
   useShortcut('classFullScreen', enterFullScreen);
   useShortcut('classEscape', () => press({ type: 'leaveFullScreen' }));
   useEffect(() => {

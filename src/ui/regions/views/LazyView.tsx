@@ -1,7 +1,9 @@
 /** Renders a time view by its id, and lazy-loads its chunk. */
+
 import { type ComponentType, createElement } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { Disclosed } from '../../core/disclosureContext.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { TimeView } from '../../core/views/viewIds.ts';
@@ -11,7 +13,15 @@ import { TIME_VIEW_TABLE } from './timeViewTable.ts';
 const views: Partial<Record<TimeView, ComponentType>> = {};
 
 export function LazyView({ view }: { readonly view: TimeView }) {
+  const { tabs } = useMessages().workbench;
   views[view] ??= lazyComponent(TIME_VIEW_TABLE[view].load, ChunkError);
   const content = <Disclosed reveals={TIME_VIEW_TABLE[view].reveals}>{createElement(views[view])}</Disclosed>;
-  return <ErrorBoundary key={view}>{content}</ErrorBoundary>;
+  // The other views have a `ViewHeader`.
+  const needsHeading = view === 'events' || view === 'history';
+  return (
+    <ErrorBoundary key={view}>
+      {needsHeading && <h2 className="visually-hidden">{tabs[view]}</h2>}
+      {content}
+    </ErrorBoundary>
+  );
 }
