@@ -61,6 +61,7 @@ function ClusterState() {
   const isSimple = useArrangement(({ drawn }) => !drawn.card);
   const hasHeadline = useArrangement(({ drawn }) => drawn.headline);
   const isStarting = useIsStarting();
+  const hasFailed = useRunState(({ phase }) => phase === 'failed');
   const playback = useRunState(({ atLive, playing, playsOnAction, isWaitingToStart }) => {
     if (!atLive) return 'past';
     if (playsOnAction || (playing && isWaitingToStart)) return 'waiting';
@@ -77,5 +78,7 @@ function ClusterState() {
     [messages, outline, status, explanations, outcomes, isSimple, hasHeadline],
   );
   const state = useFrame(describe);
+  // The task's alert reports a failure.
+  if (hasFailed) return undefined;
   return <p className="visually-hidden">{isStarting ? chrome.starting : `${state} ${outline.playback[playback]}`}</p>;
 }
