@@ -144,6 +144,13 @@ test.each([
   expect(results).toEqual([expect.stringMatching(expected)]);
 });
 
+test('a background watch is announced too', async () => {
+  await enter('watch color &');
+  // The shell is lazy-loaded.
+  await expect.poll(async () => (await listen(0.2)).join()).toContain('watch color &');
+  expect((await resultOf('put color red')).join('|')).toContain('PUT, color, red');
+});
+
 test('rewinding is announced once, and repeats no result', async () => {
   await resultOf('put color blue');
   for (const time of [run.live() - 1000, run.live() - 2000]) act(() => run.seek(time));

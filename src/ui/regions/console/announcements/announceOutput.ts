@@ -26,11 +26,13 @@ export interface OutputContext {
 
 /** How far a session has been announced. */
 interface Position {
-  /** The number of the first line that has not been announced. */
+  /** The number of the first line that has not been collected. */
   nextLine: number;
+  /** The collected lines that have not been announced. */
+  pending: readonly SessionLine[];
   /** The latest command whose end has been announced. */
   endedCommand: number;
-  /** The latest announcement of the running program. */
+  /** The latest announcement of a program that keeps running. */
   programText: string;
   isThrottled: boolean;
 }
@@ -47,52 +49,46 @@ export function announceOutput(store: ConsoleStore, context: OutputContext): voi
   function announceAll(): void {
     isScheduled = false;
     for (const tab of store.getState().tabs) {
-      const position = positions.get(tab.client) ?? { nextLine: 0, endedCommand: 0, programText: '', isThrottled: false };
+      const position = positions.get(tab.client) ?? positionAt(0, 0);
       positions.set(tab.client, position);
+      const lines = tab.session.lines.filter((line) => line.number >= position.nextLine && context.isDisclosed(line));
+      position.pending = [...position.pending, ...lines];
+      position.nextLine = tab.session.nextLine;
       announceEnded(tab, position);
-      announceRunning(tab, position);
+      if (!position.isThrottled) announceRunning(tab, position);
     }
   }
 
   function announceEnded(tab: ConsoleTab, position: Position): void {
-    const { finished, running } = tab.session;
-    const ended = finished.filter(({ command }) => command > position.endedCommand);
-    const lines = takeLines(tab, position, ({ command }) => command !== running?.command);
-    position.endedCommand = finished.at(-1)?.command ?? 0;
-    // The page may add a notice that belongs to no command that has just ended.
-    const notices = lines.filter((line) => !ended.some(({ command }) => command === line.command));
-    announce(describeOutput(context.messages(), notices, ''));
-    for (const { command, line: typed } of ended) {
-      const ownLines = lines.filter((line) => line.command === command);
-      const output = describeOutput(context.messages(), ownLines, typed);
-      if (typed.trim() !== '') announce(withCommand(tab, typed, output || context.messages().announcements.noOutput));
+    const messages = context.messages();
+    for (const { command, line: typed } of tab.session.finished) {
+      if (command <= position.endedCommand) continue;
+      position.endedCommand = command;
       position.programText = '';
+      const lines = takeLines(position, (line) => line.command === command);
+      const output = describeOutput(messages, lines, typed);
+      if (typed.trim() !== '') announce(withCommand(tab, typed, output || messages.announcements.noOutput));
     }
   }
 
+  /** The lines of a command that is not running come from a background job, or are a notice of the page. */
   function announceRunning(tab: ConsoleTab, position: Position): void {
     const { running } = tab.session;
     const isWaiting = isBlocked(tab) || running?.waiting?.for === 'input' || running?.waiting?.for === 'sleep';
-    if (running === undefined || !isWaiting || position.isThrottled) return;
-    const lines = takeLines(tab, position, () => true);
-    const output = describeOutput(context.messages(), lines, running.line);
+    const lines = takeLines(position, ({ command }) => isWaiting || command !== running?.command);
+    const typed = running !== undefined && lines.every(({ command }) => command === running.command) ? running.line : '';
+    const output = describeOutput(context.messages(), lines, typed);
+    const text = typed === '' ? output : withCommand(tab, typed, output);
     const isEvent = lines.some((line) => line.kind === 'stdout' && line.revision !== undefined);
     // A keep-alive prints the same line without end.
-    if (output === '' || (output === position.programText && !isEvent)) return;
-    announce(withCommand(tab, running.line, output));
-    position.programText = output;
+    if (output === '' || (text === position.programText && !isEvent)) return;
+    announce(text);
+    position.programText = text;
     position.isThrottled = true;
     setTimeout(() => {
       position.isThrottled = false;
       schedule();
     }, PROGRAM_INTERVAL_MS);
-  }
-
-  /** Returns the new lines that match and may be revealed, and moves the position past them. */
-  function takeLines({ session }: ConsoleTab, position: Position, matches: (line: SessionLine) => boolean): readonly SessionLine[] {
-    const lines = session.lines.filter((line) => line.number >= position.nextLine && matches(line));
-    position.nextLine = (lines.at(-1)?.number ?? position.nextLine - 1) + 1;
-    return lines.filter(context.isDisclosed);
   }
 
   function withCommand({ client }: ConsoleTab, typed: string, output: string): string {
@@ -108,6 +104,16 @@ export function announceOutput(store: ConsoleStore, context: OutputContext): voi
   });
 }
 
+function takeLines(position: Position, matches: (line: SessionLine) => boolean): readonly SessionLine[] {
+  const lines = position.pending.filter(matches);
+  position.pending = position.pending.filter((line) => !matches(line));
+  return lines;
+}
+
 function endOf({ session }: ConsoleTab): Position {
-  return { nextLine: session.nextLine, endedCommand: session.finished.at(-1)?.command ?? 0, programText: '', isThrottled: false };
+  return positionAt(session.nextLine, session.finished.at(-1)?.command ?? 0);
+}
+
+function positionAt(nextLine: number, endedCommand: number): Position {
+  return { nextLine, pending: [], endedCommand, programText: '', isThrottled: false };
 }
