@@ -5,9 +5,10 @@
  * @covers src/ui/core/announcer src/ui/components/AnnouncerRegion.tsx
  */
 import { expect, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
-import { headline } from './headline.ts';
+import { changeList, headline } from './headline.ts';
 import { advanceBy, openPage, runLine, SECOND } from './helpers.ts';
 import { actionButton, openCatalogSection, showAllPractice } from './navigation.ts';
 
@@ -19,6 +20,7 @@ test('the answer to Why? and the task of a challenge are announced, by the only 
   await runLine(page, 'put color blue');
   await actionButton(page, 'stopLeader').click();
   await advanceBy(page, 3 * SECOND);
+  await expect(changeList(page).locator('[aria-selected="true"]'), 'a selection would draw a screen reader away').toHaveCount(0);
   await headline(page).getByRole('button', { name: /^Why/ }).click();
   const inspector = page.locator('[data-panel="inspector"]');
   const answer = await inspector.locator('p[data-why]').innerText();
@@ -27,6 +29,7 @@ test('the answer to Why? and the task of a challenge are announced, by the only 
   await expect(liveRegions(page)).toHaveCount(1);
 
   await openCatalogSection(page, 'practice');
+  await expect.poll(() => announcementsOf(page)).toContain(ENGLISH.announcements.dialog('Learn', 'Start: Introduction to etcd'));
   await showAllPractice(page);
   await page.getByRole('button', { name: 'Why 2N+1?', exact: true }).click();
   const task = await page.locator('[data-task]').innerText();

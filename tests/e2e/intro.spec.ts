@@ -39,8 +39,13 @@ test('the introduction works by keyboard, and explains each term before it shows
     const picture = page
       .locator('[data-region="stage"] text, [data-region="log"], [data-region="store"]')
       .filter({ visible: true });
+    // The descriptions for screen readers are the same at every stop.
     const texts = await picture.evaluateAll((all) =>
-      all.map((each) => (each instanceof HTMLElement ? each.innerText : each.textContent)),
+      all.map((each) => {
+        if (!(each instanceof HTMLElement)) return each.textContent;
+        const descriptions = [...each.querySelectorAll<HTMLElement>('.visually-hidden')];
+        return descriptions.reduce((text, { innerText }) => text.replace(innerText, ''), each.innerText);
+      }),
     );
     for (const term of termsIn(texts.join(' '))) shown.add(term);
     expect(

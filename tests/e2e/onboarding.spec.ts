@@ -24,7 +24,7 @@ import {
 test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
   const tooltip = page.getByRole('tooltip');
-  await largeLine(page).getByRole('term').filter({ hasText: 'term' }).click();
+  await largeLine(page).locator('[data-glossary-term]').filter({ hasText: 'term' }).click();
   await expect(tooltip).toHaveText(/^term A numbered period that begins with an election/);
   await expect.poll(() => announcementsOf(page)).toContainEqual(expect.stringMatching(/^A numbered period/));
   await page.keyboard.press('Escape');
@@ -36,7 +36,7 @@ test('a glossary tooltip, the label on example data, and the first step in the h
   const { leader } = await leaderOf(page);
   await page.keyboard.press('?');
   const help = page.getByRole('dialog');
-  await help.getByRole('term').filter({ hasText: 'quorum' }).press('Enter');
+  await help.locator('[data-glossary-term]').filter({ hasText: 'quorum' }).press('Enter');
   await expect(help.getByRole('tooltip')).toContainText('More than half of the voters');
   await page.keyboard.press('Escape');
   await expect(tooltip).toBeHidden();

@@ -27,6 +27,7 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   // Text that is still being composed is not searched, and its Enter belongs to the input method.
   await page.keyboard.press('Control+k');
   await expect(palette.getByRole('combobox')).toBeFocused();
+  await expect(palette.getByRole('combobox'), 'a screen reader meets the field first').not.toHaveAttribute('aria-activedescendant');
   const devtools = await context.newCDPSession(page);
   await devtools.send('Input.imeSetComposition', { text: 'tingzhi', selectionStart: 7, selectionEnd: 7 });
   await devtools.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key: 'Enter', windowsVirtualKeyCode: 229 });

@@ -84,12 +84,12 @@ test('a stop that draws no terms uses the colour of no term', async ({ page }) =
 
 test('a key or value in the headline is no glossary term', async ({ page }) => {
   await openPage(page);
-  await expect(largeLine(page).getByRole('term').first()).toBeVisible();
+  await expect(largeLine(page).locator('[data-glossary-term]').first()).toBeVisible();
   await typeLine(page, 'put quorum "client 2"');
   await advanceUntilAnswered(page);
   await expectHeadline(page, 'result', 'quorum', 'client 2');
-  await expect(headline(page).getByRole('term').filter({ hasText: 'revision' })).toBeVisible();
-  await expect(largeLine(page).getByRole('term')).toHaveCount(0);
+  await expect(headline(page).locator('[data-glossary-term]').filter({ hasText: 'revision' })).toBeVisible();
+  await expect(largeLine(page).locator('[data-glossary-term]')).toHaveCount(0);
 });
 
 test.describe('with a finger', () => {

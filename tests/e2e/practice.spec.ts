@@ -63,7 +63,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
   });
 
   await test.step('a term has a definition, and the lesson to take first leads back to the same answer', async () => {
-    await dialog.getByRole('term').filter({ hasText: 'prevLogIndex' }).press('Tab');
+    await dialog.locator('[data-glossary-term]', { hasText: 'prevLogIndex' }).press('Tab');
     await expect(page.getByRole('tooltip')).toContainText('the term of the leader');
     await page.keyboard.press('Escape');
     await dialog.getByRole('button', { name: 'Lesson to take first' }).press('Enter');

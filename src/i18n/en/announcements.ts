@@ -3,6 +3,8 @@ export const announcements = {
   /** `client` is undefined while there is only one console. */
   output: (client: string | undefined, command: string, output: string) =>
     `${client === undefined ? '' : `${client}, `}${command}: ${output}`,
+  dialog: (title: string, button: string) => `Dialog: ${title}. The focus is on the button “${button}”.`,
+  running: 'The command is running.',
   noOutput: 'no output',
   interrupted: 'stopped by Ctrl-C',
   longOutput: (lineCount: number, start: string) =>

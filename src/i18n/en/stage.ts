@@ -85,7 +85,7 @@ export const stage = {
   group: (label: string) => `group ${label}`,
   pendingValue: (value: string) => `a put of ${value} is pending in its log`,
   memberValue: (key: string, value: string | undefined) => (value === undefined ? `${key} not set` : `${key} is ${value}`),
-  memberHelp: 'Press Enter to open its menu. Arrow keys move between members.',
+  memberHelp: 'Press Enter to open its menu.',
   earlierCalls: (count: number) => (count === 1 ? '1 earlier request' : `${count} earlier requests`),
   flights: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
   call: (text: string, name: string, state: string) => `${text}, at ${name}: ${state}`,
@@ -115,7 +115,7 @@ export const stage = {
   linkLatency: (ms: number) => `latency ${ms} ms`,
   linkLatencyOneWay: (from: string, to: string, ms: number) => `latency ${ms} ms from ${from} to ${to}`,
   pressLink: { cut: (link: string) => `${link}. Press to cut`, heal: (link: string) => `${link}. Press to heal` },
-  linkHelp: 'Press M to cut one direction or add latency. Arrow keys move between links.',
+  linkHelp: 'Press M to cut one direction or add latency.',
   linkMore: 'Cut one direction or add latency …',
   messageFaults: {
     byType: 'Drop or hold a message type…',

@@ -70,7 +70,7 @@ export const stage: typeof english = {
   group: (label) => `分区 ${label}`,
   pendingValue: (value) => `日志中写入 ${value} 的 put 尚未生效`,
   memberValue: (key, value) => (value === undefined ? `${key} 不存在` : `${key} 为 ${value}`),
-  memberHelp: '按 Enter 打开菜单，按方向键切换节点。',
+  memberHelp: '按 Enter 打开菜单。',
   earlierCalls: (count) => `另有 ${count} 个更早的请求`,
   flights: (count) => (count === 0 ? '没有消息在传输' : `有 ${count} 条消息正在传输`),
   call: (text, name, state) => `发给 ${name} 的 ${text}，${state}`,
@@ -98,7 +98,7 @@ export const stage: typeof english = {
   linkLatency: (ms) => `延迟 ${ms} ms`,
   linkLatencyOneWay: (from, to, ms) => `从 ${from} 到 ${to} 延迟 ${ms} ms`,
   pressLink: { cut: (link) => `${link}。按下可切断`, heal: (link) => `${link}。按下可修复` },
-  linkHelp: '按 M 可单向切断或增加延迟，按方向键切换链路。',
+  linkHelp: '按 M 可单向切断或增加延迟。',
   linkMore: '单向切断或增加延迟…',
   messageFaults: {
     byType: '丢弃或拦截某类消息…',

@@ -1,5 +1,6 @@
 /** A button that copies a field's text to the clipboard and confirms it in its label. */
 import { type Ref, type RefObject, useState } from 'react';
+import { useAnnouncement } from '../core/announcer/useAnnouncement.ts';
 import { Button } from './Button.tsx';
 import { copyFieldToClipboard } from './copyToClipboard.ts';
 
@@ -13,6 +14,8 @@ interface CopyButtonProps {
 
 export function CopyButton({ ref, field, text, labels }: CopyButtonProps) {
   const [copied, setCopied] = useState<string>();
+  // The field takes the focus, so the new label would not be spoken.
+  useAnnouncement(copied === text && labels.copied);
   return (
     <Button
       ref={ref}

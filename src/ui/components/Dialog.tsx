@@ -7,11 +7,15 @@ import {
   type KeyboardEvent,
   type ReactNode,
   type RefObject,
+  useEffect,
+  useEffectEvent,
   useId,
   useLayoutEffect,
   useRef,
   useState,
 } from 'react';
+import { announce } from '../core/announcer/announcer.ts';
+import { plainTextOf } from '../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../core/appContext.tsx';
 import { AnnouncerRegion } from './AnnouncerRegion.tsx';
 import { CloseButton } from './Button.tsx';
@@ -38,6 +42,7 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onClose, child
   const dialog = useModal(initialFocus);
   const titleId = useId();
   const { chrome } = useMessages();
+  useOpeningAnnouncement(title);
   const isBackdropClick = useRef(false);
   const frame = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
@@ -88,6 +93,17 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onClose, child
       <AnnouncerRegion />
     </dialog>
   );
+}
+
+/** Orca says nothing when a dialog opens with the focus on a button, because the control that it was on has become inert. */
+function useOpeningAnnouncement(title: string): void {
+  const { announcements } = useMessages();
+  const [hasOpener] = useState(() => document.activeElement !== document.body);
+  const announceOpening = useEffectEvent(() => {
+    const focused = document.activeElement;
+    if (hasOpener && focused?.matches('button')) announce(announcements.dialog(title, focused.ariaLabel ?? plainTextOf(focused)));
+  });
+  useEffect(() => announceOpening(), []);
 }
 
 function createFooter(): HTMLElement {

@@ -164,7 +164,7 @@ function isUndoFree(press: KeyPress): boolean {
 
 /** Popups and dialogs have their own use for Esc. */
 function isEscapeFree(press: KeyPress): boolean {
-  const openTerm = '[data-term="open"]';
+  const openTerm = '[data-glossary-term="open"]';
   return !isIn(press, `dialog, [role="dialog"], [role="menu"], ${openTerm}, [data-branch] input`);
 }
 

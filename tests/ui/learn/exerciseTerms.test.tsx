@@ -62,11 +62,11 @@ test.each(['en', 'zh'] as const)('%s: each term of a question shows its definiti
       <GlossaryText>Raft</GlossaryText>
     </AppProvider>,
   );
-  await expect.poll(() => loader.querySelector('dfn')).not.toBeNull();
+  await expect.poll(() => loader.querySelector('[data-glossary-term]')).not.toBeNull();
 
   for (const exercise of EXERCISES) {
     const markup = markupOf(exercise, language);
-    const defined = [...markup.matchAll(/data-term="closed">(.*?)</g)].map(([, text]) => text);
+    const defined = [...markup.matchAll(/data-glossary-term="closed">(.*?)</g)].map(([, text]) => text);
     const termsIn = (text: string) => new Set(text.match(TERM));
     const used = termsIn(markup.replace(/<.*?>/g, ' '));
     expect(defined, exercise.kind).not.toEqual([]);

@@ -53,7 +53,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
           open
           inline
           mode="none"
-          autoHighlight="always"
+          // A screen reader would take a highlighted result for the focus, and miss that it is in a text field.
+          autoHighlight={query !== '' && 'always'}
           keepHighlight
           items={results}
           itemToStringValue={({ command }: PaletteEntry) => command.text}

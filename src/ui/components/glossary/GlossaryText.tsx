@@ -51,7 +51,7 @@ async function loadFinder(language: Language): Promise<TermFinder | undefined> {
   return finders.get(language);
 }
 
-/** A screen reader would interrupt the sentence to name a button, so the term is focusable text. */
+/** A screen reader would interrupt the sentence to name any role, so the term is focusable text without one. */
 function Term({ text, term }: { readonly text: string; readonly term: GlossaryTerm }) {
   /** The term's element, while its definition is shown. */
   const [anchor, setAnchor] = useState<Element | undefined>(undefined);
@@ -62,11 +62,12 @@ function Term({ text, term }: { readonly text: string; readonly term: GlossaryTe
   useAnnouncement(isOpen && term.definition);
   return (
     <>
-      <dfn
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a role would be spoken in the middle of the sentence */}
+      <span
         className={styles.term}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must reach the definition
         tabIndex={0}
-        data-term={isOpen ? 'open' : 'closed'}
+        data-glossary-term={isOpen ? 'open' : 'closed'}
         onClick={(event) => toggle(event.currentTarget)}
         onKeyDown={(event) => event.key === 'Enter' && toggle(event.currentTarget)}
         // Not on focus, which a dialog that opens or closes also moves here.
@@ -74,7 +75,7 @@ function Term({ text, term }: { readonly text: string; readonly term: GlossaryTe
         onBlur={close}
       >
         {text}
-      </dfn>
+      </span>
       {isOpen && popups !== undefined && (
         <popups.Tooltip anchor={anchor} side="bottom" variant="card" onEscape={close} onPressOutside={close}>
           <b className={styles.title}>{term.title}</b> {term.definition}

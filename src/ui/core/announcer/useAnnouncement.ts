@@ -13,6 +13,9 @@ export function useAnnouncement(text: string | false | undefined, when: Announce
   }, [text]);
 }
 
+/** An element's text must stand this long; ms. A verdict then follows the result of the command that it judges. */
+const SETTLE_MS = 300;
+
 /** Returns a ref for an element whose text has markup, or is rendered by other components. It is announced as one string. */
 export function useAnnouncedElement(when: AnnouncedWhen = 'shown'): RefCallback<HTMLElement> {
   return useCallback(
@@ -23,11 +26,16 @@ export function useAnnouncedElement(when: AnnouncedWhen = 'shown'): RefCallback<
         if (text !== previous) announce(text);
         previous = text;
       }
-      const observer = new MutationObserver(announceChange);
+      let timer = setTimeout(announceChange, SETTLE_MS);
+      const observer = new MutationObserver(() => {
+        clearTimeout(timer);
+        timer = setTimeout(announceChange, SETTLE_MS);
+      });
       observer.observe(element, { childList: true, characterData: true, subtree: true });
-      // On the first render, the page's region may be attached after this element.
-      queueMicrotask(announceChange);
-      return () => observer.disconnect();
+      return () => {
+        observer.disconnect();
+        clearTimeout(timer);
+      };
     },
     [when],
   );

@@ -4,7 +4,7 @@ import styles from '../../components/Banner.module.css';
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { RegionHeading } from '../../components/outline/RegionHeading.tsx';
-import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
+import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -23,8 +23,7 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
   const { title, items } = session.assignment;
   useTitlePart('assignment', title || texts.assignment);
   const doneCount = items.length - unfinishedItems(session.assignment, progress).length;
-  const status = isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort;
-  useAnnouncement(status, 'changed');
+  const announceStatus = useAnnouncedElement('changed');
   return (
     <Banner
       variant="compact"
@@ -40,7 +39,9 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
     >
       <BannerText>
         <b className={styles.truncated}>{title || texts.assignment}</b>
-        <span className={styles.secondary}>{status}</span>
+        <span ref={announceStatus} className={styles.secondary}>
+          {isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort}
+        </span>
       </BannerText>
     </Banner>
   );

@@ -7,7 +7,13 @@ import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';
 
-export function NameField({ session }: { readonly session: AssignmentSession }) {
+interface NameFieldProps {
+  readonly session: AssignmentSession;
+  /** DOM id of a text that says what the name is needed for. */
+  readonly instructionId?: string;
+}
+
+export function NameField({ session, instructionId = '' }: NameFieldProps) {
   const texts = useMessages().assignments;
   const { name, isNameFixed } = useAssignmentState(session).progress;
   const id = useId();
@@ -22,7 +28,7 @@ export function NameField({ session }: { readonly session: AssignmentSession }) 
         required
         pattern=".*\S.*"
         readOnly={isNameFixed}
-        aria-describedby={`${id}-note`}
+        aria-describedby={`${id}-note ${instructionId}`}
         value={name}
         onChange={(event) => session.setName(event.currentTarget.value)}
       />

@@ -1,5 +1,5 @@
 /** Asks for the student's name, and offers the work so far as a submission. */
-import { useMemo } from 'react';
+import { useId, useMemo } from 'react';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -11,11 +11,14 @@ import { submissionOf } from './progress.ts';
 export function SubmissionExport({ session, instruction }: { readonly session: AssignmentSession; readonly instruction: string }) {
   const texts = useMessages().assignments;
   const { progress } = useAssignmentState(session);
+  const instructionId = useId();
   const submission = useMemo(() => submissionOf(session.digest, session.assignment.title, progress), [session, progress]);
   return (
     <>
-      <NameField session={session} />
-      <p className={content.intro}>{submission.name === '' ? texts.needsName : instruction}</p>
+      <NameField session={session} instructionId={instructionId} />
+      <p id={instructionId} className={content.intro}>
+        {submission.name === '' ? texts.needsName : instruction}
+      </p>
       {submission.name !== '' && <DocumentExport content={submission} />}
     </>
   );

@@ -92,7 +92,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
               })}
             </ol>
             <DialogActions>
-              <span role="status">{texts.doneCount(items.length - unfinished.length, items.length)}</span>
+              <span>{texts.doneCount(items.length - unfinished.length, items.length)}</span>
               <Button kind="quiet" onClick={() => setView('startOver')}>
                 {texts.startOver}
               </Button>

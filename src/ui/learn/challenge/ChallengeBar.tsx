@@ -69,6 +69,8 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   useTaskAnnouncement(challenge);
+  // Feedback on an earlier step stays on screen, but spoken again it would sound as if the latest step were wrong.
+  const isOutdated = isMissEarlier && verdict === undefined;
   const announceResult = useAnnouncedElement();
   const hintText = challenge?.hints[hint]?.[language];
   useAnnouncement(hintText && joinSentences([texts.hint(hint + 1, challenge.hints.length), stripMarkup(hintText)]));
@@ -169,7 +171,7 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
       buttons={!isBrief || verdict !== undefined ? buttons : isRunningOut && rules}
       footer={footer}
     >
-      <p className={styles.text} ref={announceResult} data-challenge-result>
+      <p className={styles.text} ref={isOutdated ? undefined : announceResult} data-challenge-result>
         <Result {...state} challenge={challenge} />
       </p>
     </Banner>

@@ -61,6 +61,8 @@ function Rows() {
   const head = useRef<HTMLDivElement>(null);
   const [chosenId, choose] = useState<number>();
   const active = rows.find(({ id }) => id === chosenId) ?? rows[Math.max(0, reachedCount - 1)];
+  // Orca follows a list's selection wherever the focus is, so each new row would take the reader away from their place.
+  const [hasFocus, setHasFocus] = useState(false);
   const atLive = useRunState((state) => state.atLive);
   const nextId = rows[reachedCount]?.id;
   // biome-ignore lint/correctness/useExhaustiveDependencies: wherever the user had scrolled, these moves show the playhead's row
@@ -118,7 +120,9 @@ function Rows() {
               tabIndex={0}
               hidden={rows.length === 0}
               aria-label={changes.goTo}
-              aria-activedescendant={active && prefix + active.id}
+              aria-activedescendant={hasFocus && active ? prefix + active.id : undefined}
+              onFocus={() => setHasFocus(true)}
+              onBlur={() => setHasFocus(false)}
               onKeyDown={onKeyDown}
               // The target of a click is always an element.
               onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))}
@@ -130,7 +134,7 @@ function Rows() {
                     key={row.id}
                     id={prefix + row.id}
                     role="option"
-                    aria-selected={row === active}
+                    aria-selected={hasFocus && row === active}
                     aria-posinset={index + 1}
                     aria-setsize={rows.length}
                     className={styles.row}

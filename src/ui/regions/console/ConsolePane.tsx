@@ -125,13 +125,16 @@ export function ConsolePane({ form }: ConsolePaneProps) {
   const isSplit = open && panes.length > 1;
   const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
   const current = tabs.find(({ client }) => client === active);
-  const { roles } = useDisclosure();
+  const { roles, outcomes } = useDisclosure();
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
   const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (isTouch ? open : isSplit);
   const offersSides = atLive && isPartitioned && !hasSides && roles;
   const isFirstAlone = panes.length === 1 && current !== undefined && current === tabs[0];
   const offersSecond = !isTouch && atLive && isFirstAlone && isBlocked(current) && current.session.queue.length === 0;
   useAnnouncement(offersSecond && announcements.secondConsole);
+  const running = current?.session.running;
+  // Otherwise the headline says that a request is in progress.
+  useAnnouncement(!outcomes && running?.waiting?.for === 'call' && announcements.running);
 
   return (
     <section

@@ -138,6 +138,7 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
         }
       }}
     >
+      <A11yDescription past={!atLive} />
       {moves !== undefined && <MoveButtons layout={layout} moves={moves} />}
       <ClientCardsProvider plan={plan} hasNote={showsMoves}>
         <svg className={styles.picture} width={width} height={height} viewBox={`0 0 ${width} ${height}`} role="presentation">
@@ -183,7 +184,6 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       {showsTooltip && menus.message === undefined && preview === undefined && <FlightTooltip tip={tip} plan={plan} />}
       <StageHint layout={layout} menus={menus} isDragging={preview !== undefined} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
-      <A11yDescription past={!atLive} />
       <FollowNewestPut />
     </div>
   );

@@ -31,7 +31,7 @@ async function openCluster(members = 3): Promise<AppServices> {
 
 /** @returns a function that reads the texts of the elements that match a selector */
 function show(app: AppServices, viewMode: ViewMode = 'detailed'): (selector: string) => string[] {
-  const element = document.createElement('div');
+  const element = document.body.appendChild(document.createElement('div'));
   const root = createTestRoot(element, { usesAct: false });
   return (selector) => {
     flushSync(() =>
@@ -160,6 +160,7 @@ test('actions have their time, and in the past the later ones follow', async () 
   expect(read('[data-row="later"]')).toEqual([]);
   run.seek(3_000_000);
   expect(read('[data-row="later"]')).toEqual(['Later Crash n2, n3 00:04', 'Later Start n2 00:06']);
+  flushSync(() => document.querySelector<HTMLElement>('[role="listbox"]')?.focus());
   expect(read('[aria-selected="true"]')).toEqual(read('[data-row="change"]').slice(-1));
 });
 
