@@ -8,7 +8,7 @@ import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
-import { changeList, headline } from './headline.ts';
+import { changeList, expectHeadline, headline, largeLine } from './headline.ts';
 import { advanceBy, openPage, runLine, SECOND } from './helpers.ts';
 import { actionButton, openCatalogSection, showAllPractice } from './navigation.ts';
 
@@ -18,8 +18,11 @@ const liveRegions = (page: Page) =>
 test('the answer to Why? and the task of a challenge are announced, by the only live region', async ({ page }) => {
   await openPage(page);
   await runLine(page, 'put color blue');
+  const heading = await largeLine(page).elementHandle();
   await actionButton(page, 'stopLeader').click();
   await advanceBy(page, 3 * SECOND);
+  await expectHeadline(page, 'elected');
+  expect(await heading?.evaluate(({ isConnected }) => isConnected), 'the heading keeps its element').toBe(true);
   await expect(changeList(page).locator('[aria-selected="true"]'), 'a selection would draw a screen reader away').toHaveCount(0);
   await headline(page).getByRole('button', { name: /^Why/ }).click();
   const inspector = page.locator('[data-panel="inspector"]');

@@ -6,7 +6,7 @@
  */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { lastAnnouncement } from './announcements.ts';
+import { announcementsOf, lastAnnouncement } from './announcements.ts';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
@@ -191,6 +191,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await answers(page)
     .getByRole('button', { name: /As soon as n1 has it/ })
     .click();
+  await expect.poll(() => announcementsOf(page)).toContainEqual(expect.stringMatching(/^Your answer . has been recorded/));
   await skip(page);
   await expect
     .poll(() => lastAnnouncement(page))

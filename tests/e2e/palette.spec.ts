@@ -7,6 +7,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
+import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, openPage, prompt, stageMember, typeLine } from './helpers.ts';
 
@@ -58,6 +59,12 @@ test('what the user has searched for is in view: a disabled command, a part of H
     await expect(dialog.getByRole('option').first()).toBeDisabled();
     await expect(dialog.getByRole('option').first()).toContainText(ENGLISH.commands.reasons.nothingCut);
     await page.keyboard.press('Escape');
+  });
+
+  await test.step('a switch says its new state', async () => {
+    await searchAndEnter(page, 'single-key', 'view/singleKeyShortcuts');
+    await expect.poll(() => announcementsOf(page)).toContain('Single-key shortcuts: off');
+    await searchAndEnter(page, 'single-key', 'view/singleKeyShortcuts');
   });
 
   await test.step('Help opens with its legend, or at the section that was asked for', async () => {

@@ -5,6 +5,7 @@
  */
 import { expect } from '@playwright/test';
 import { GENERATOR_1_KINDS, generateExercise, nextExercise } from '../../src/practice/index.ts';
+import { lastAnnouncement } from './announcements.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, openUnseeded } from './helpers.ts';
@@ -77,6 +78,7 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await expect(dialog.getByRole('heading', { level: 3 })).toBeFocused();
+    await expect.poll(() => lastAnnouncement(page)).toBe(await dialog.getByRole('heading', { level: 3 }).innerText());
     await page.keyboard.press('Enter');
     await expect(verdict).toBeHidden();
     await expect(dialog).toContainText('0 of 1 correct');

@@ -5,6 +5,8 @@ export const announcements = {
     `${client === undefined ? '' : `${client}, `}${command}: ${output}`,
   dialog: (title: string, button: string) => `Dialog: ${title}. The focus is on the button “${button}”.`,
   running: 'The command is running.',
+  state: (isOn: boolean): string => (isOn ? 'on' : 'off'),
+  switched: (name: string, state: string) => `${name}: ${state}`,
   noOutput: 'no output',
   interrupted: 'stopped by Ctrl-C',
   longOutput: (lineCount: number, start: string) =>

@@ -5,6 +5,8 @@ export const announcements: typeof english = {
   output: (client, command, output) => `${client === undefined ? '' : `${client}，`}${command}：${output}`,
   dialog: (title, button) => `已打开对话框“${title}”，焦点在“${button}”按钮上。`,
   running: '命令正在执行。',
+  state: (isOn) => (isOn ? '已开启' : '已关闭'),
+  switched: (name, state) => `${name}：${state}`,
   noOutput: '没有输出',
   interrupted: '已按 Ctrl-C 停止',
   longOutput: (lineCount, start) => `${lineCount === 1 ? '输出是很长的一行' : `共 ${lineCount} 行`}，开头是“${start}”。`,

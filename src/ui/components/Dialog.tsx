@@ -26,6 +26,9 @@ import { useModal } from './useModal.ts';
 
 const WIDTHS = { text: '35rem', page: '47.5rem', content: 'fit-content' };
 
+/** A dialog's content may move the focus once it has loaded; ms. */
+const FOCUS_SETTLES_MS = 500;
+
 interface DialogProps {
   readonly title: string;
   /** The width, if the window allows it. A number is in em of the body text (`--fs-2`); 'content' is as wide as the content. */
@@ -99,11 +102,15 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onClose, child
 function useOpeningAnnouncement(title: string): void {
   const { announcements } = useMessages();
   const [hasOpener] = useState(() => document.activeElement !== document.body);
-  const announceOpening = useEffectEvent(() => {
-    const focused = document.activeElement;
-    if (hasOpener && focused?.matches('button')) announce(announcements.dialog(title, focused.ariaLabel ?? plainTextOf(focused)));
+  const announceOpening = useEffectEvent((focused: Element | null) => {
+    if (hasOpener && focused === document.activeElement && focused?.matches('button'))
+      announce(announcements.dialog(title, focused.ariaLabel ?? plainTextOf(focused)));
   });
-  useEffect(() => announceOpening(), []);
+  useEffect(() => {
+    const focused = document.activeElement;
+    const timer = setTimeout(() => announceOpening(focused), FOCUS_SETTLES_MS);
+    return () => clearTimeout(timer);
+  }, []);
 }
 
 function createFooter(): HTMLElement {

@@ -4,6 +4,7 @@ import { useMemo, useRef } from 'react';
 import { LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { announce } from '../../core/announcer/announcer.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
@@ -44,6 +45,8 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
     const current = paletteEntries({ app, language, messages }, []).find((entry) => entry.key === key);
     if (current === undefined) app.actions.refuse(text.unavailable(command.text));
     else runCommand(app, current.command);
+    const { announcements } = messages;
+    if (current?.command.isToggle) announce(announcements.switched(command.text, announcements.state(!current.command.chosen)));
   }
 
   return (
@@ -91,13 +94,15 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
 }
 
 function Result({ entry: { command, group } }: { readonly entry: PaletteEntry }) {
-  const { text, chosen, keys, section, home } = command;
+  const { announcements } = useMessages();
+  const { text, chosen, isToggle, keys, section, home } = command;
   const place = section === undefined ? group : `${group} › ${section}`;
   const note = command.disabledReason ?? command.note;
   return (
     <>
       <span className={styles.text}>
         {text} {chosen === true && <Icon name="check" />} {keys !== undefined && <kbd translate="no">{keys}</kbd>}
+        {isToggle && <span className="visually-hidden">{announcements.state(chosen === true)}</span>}
       </span>
       <span className={styles.group}>{home ?? place}</span>
       {note !== undefined && <span className={styles.note}>{note}</span>}

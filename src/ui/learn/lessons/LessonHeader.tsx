@@ -48,6 +48,7 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const section = sections.at(-1)?.[language];
   const isProjected = useArrangement((shown) => shown.isProjected);
   const stepText = where === 'step' || hasEnding ? stripMarkup(stepPlainText(current, allMessages, language, !isProjected)) : '';
+  useAnnouncement(title);
   useAnnouncement(stepText);
   useAutoplay(current, stepText);
   const container = useRef<HTMLElement>(null);

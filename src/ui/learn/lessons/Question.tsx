@@ -6,6 +6,7 @@ import type { Question } from '../../../workers/index.ts';
 import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
+import { announce } from '../../core/announcer/announcer.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import styles from '../../regions/annotations/Annotations.module.css';
@@ -32,6 +33,11 @@ export function AnswerChoices({ current, question }: QuestionProps) {
   const chosen = answerAt(current);
   const isFinal = current.assigned !== undefined && chosen !== undefined;
   const prompt = current.assigned ? messages.firstCounts : messages.choose;
+  /** The lesson plays on, so the options leave before a screen reader has spoken the choice. */
+  function choose(index: number): void {
+    announce(messages.recorded(lettersOf(texts)[index] ?? texts[index] ?? ''));
+    player.choose(index);
+  }
   return (
     <div className={styles.answers}>
       <MultipleChoice
@@ -39,7 +45,7 @@ export function AnswerChoices({ current, question }: QuestionProps) {
         chosen={chosen === undefined ? [] : [chosen]}
         isFinal={isFinal}
         status={isFinal ? messages.recorded(lettersOf(texts)[chosen] ?? texts[chosen] ?? '') : prompt}
-        onChoose={player.choose}
+        onChoose={choose}
       />
     </div>
   );

@@ -8,6 +8,7 @@ import { scrollDialogToStart } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
+import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import styles from './ExerciseCard.module.css';
@@ -42,6 +43,9 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const verdict = useRef<HTMLDivElement>(null);
   const isAnswered = choice !== undefined;
   const [wasAnswered] = useState(isAnswered);
+  // Orca misses a move of the focus from a control that has gone, such as the previous exercise's Next.
+  const [isAnnounced] = useState(isFocusFree);
+  useAnnouncement(isAnnounced && question);
   useEffect(() => {
     // The focus is free if its button is gone, and on Close in a new dialog. Any other control keeps it.
     if (!isFocusFree() && !document.activeElement?.matches('dialog header button')) return;

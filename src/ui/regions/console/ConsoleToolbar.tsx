@@ -85,6 +85,7 @@ export function ConsoleToolbar({
       </Button>
     ),
   };
+  // The label says the state. With `aria-expanded`, Orca would stay in focus mode when Esc moves the focus here.
   const toggle = onToggleOpen && {
     id: 'toggle',
     content:
@@ -98,7 +99,6 @@ export function ConsoleToolbar({
           icon="down"
           kind="quiet"
           label={open ? messages.collapse : messages.open}
-          aria-expanded={open}
           onClick={onToggleOpen}
         />
       ),

@@ -154,18 +154,19 @@ export function Headline(props: HeadlineProps) {
         {/* Without a caption it draws nothing, but has loaded when the playhead reaches one. */}
         {hasAnnotations && !isInLesson && <LazyAnnotations marks={hasCaption ? notes : []} statement={status.statement} />}
         {showsStatus && (
-          <m.h2
-            ref={setLargeLine}
-            key={leadership}
-            className={styles.statement}
-            initial={
-              leadership === firstLeadership.current || explanation === undefined || run.state().isScrubbing ? false : FADE_FROM
-            }
-            animate={{ opacity: 1 }}
-            transition={{ duration: 0.18, ease: 'easeOut' }}
-          >
-            <Sentence text={status.statement} userTexts={userTexts} />
-          </m.h2>
+          // The heading keeps its element, because a screen reader caches the page's headings.
+          <h2 ref={setLargeLine} className={styles.statement}>
+            <m.span
+              key={leadership}
+              initial={
+                leadership === firstLeadership.current || explanation === undefined || run.state().isScrubbing ? false : FADE_FROM
+              }
+              animate={{ opacity: 1 }}
+              transition={{ duration: 0.18, ease: 'easeOut' }}
+            >
+              <Sentence text={status.statement} userTexts={userTexts} />
+            </m.span>
+          </h2>
         )}
         {!isWhyInline && why}
       </div>
