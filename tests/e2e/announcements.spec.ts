@@ -10,7 +10,7 @@ import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { changeList, expectHeadline, headline, largeLine } from './headline.ts';
 import { advanceBy, openPage, runLine, SECOND } from './helpers.ts';
-import { actionButton, openCatalogSection, showAllPractice } from './navigation.ts';
+import { actionButton, learnButton, showAllPractice } from './navigation.ts';
 
 const liveRegions = (page: Page) =>
   page.locator('[aria-live]:not([aria-live="off"]), :is([role="status"], [role="log"], [role="alert"], output):not([aria-live])');
@@ -31,8 +31,9 @@ test('the answer to Why? and the task of a challenge are announced, by the only 
   await expect.poll(() => announcementsOf(page)).toContain(`${question} ${answer}`);
   await expect(liveRegions(page)).toHaveCount(1);
 
-  await openCatalogSection(page, 'practice');
+  await learnButton(page).click();
   await expect.poll(() => announcementsOf(page)).toContain(ENGLISH.announcements.dialog('Learn', 'Start: Introduction to etcd'));
+  await page.getByRole('button', { name: 'Practice', exact: true }).click();
   await showAllPractice(page);
   await page.getByRole('button', { name: 'Why 2N+1?', exact: true }).click();
   const task = await page.locator('[data-task]').innerText();
