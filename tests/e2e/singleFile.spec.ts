@@ -11,7 +11,7 @@ import { expect, test } from '@playwright/test';
 import { withAssignmentJson } from '../../src/assignments/homeworkFile.ts';
 import { expectMemberWorkers, MAIN_FLOW } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { chooseMenuItem, leaveLessonButton, openFromCatalog, toasts, viewControls } from './navigation.ts';
+import { chooseMenuItem, leaveLessonButton, openFromCatalog, viewControls } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 
 function copyOfFile(): URL {
@@ -92,7 +92,7 @@ test('a truncated file says so, and an index.html on disk names the single file'
   const url = copyOfFile();
   truncateSync(url, 1_000_000);
   await page.goto(url.href);
-  await expect(toasts(page)).toContainText('incomplete or damaged');
+  await expect(page.getByRole('status')).toContainText('incomplete or damaged');
   for (const path of ['dist/index.html', 'index.html']) {
     await page.goto(pathToFileURL(path).href);
     await expect(page.getByRole('alert')).toContainText('open etcdscope.html instead');
