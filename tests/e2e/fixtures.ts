@@ -1,14 +1,15 @@
 /**
  * The `test` of most specs. Each test starts with empty storage, the bundled fonts apply however late they load, and toasts do not
- * time out. The first run plays although motion is reduced. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its
- * pages are transparent (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and
- * composite them, which without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use
- * Playwright's own `test`.
+ * time out. A press at a lesson's stop is never a late Skip. The first run plays although motion is reduced. Unless a test is
+ * tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its pages are transparent
+ * (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and composite them, which
+ * without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use Playwright's own
+ * `test`.
  */
 import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
 import { recordAnnouncements } from './announcements.ts';
-import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
+import { expireLateSkips, ignoreFontDeadlines, keepToasts } from './realTime.ts';
 
 declare global {
   interface Window {
@@ -32,6 +33,7 @@ export const test = base.extend({
     await Promise.all([
       ignoreFontDeadlines(context),
       keepToasts(context),
+      expireLateSkips(context),
       context.addInitScript(playFirstRun),
       recordAnnouncements(context),
     ]);

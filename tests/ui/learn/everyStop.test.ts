@@ -111,6 +111,8 @@ test.for(LESSONS.map(({ id }) => id))('every step of %s, and its challenge', asy
         const { run } = reopenRun(serializeBranch(runOf(app), undefined));
         await expectChecked(run, step, 'reloading').finally(run.dispose);
       }
+      // Unlike a user, the test goes on at once on purpose.
+      player.takeLateSkip();
       if (type === 'ask') player.choose(0);
       else if (step < steps.length - 1) player.next();
     }

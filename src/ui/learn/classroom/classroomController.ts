@@ -101,6 +101,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   /** Plays to the next annotation; a second press skips to it. A lesson's ending and its challenge lead to the next lesson. */
   function goForward(run: Run): void {
+    if (player?.takeLateSkip()) return;
     const lesson = lessonState();
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
     if (lesson !== undefined && nextLesson !== undefined) {

@@ -65,6 +65,7 @@ function StepButtons({ current }: { readonly current: LessonState }) {
   const plainLabel = returnsToEnding(current) ? messages.backToResult : messages.next;
   const label =
     ending?.label(allMessages, language) ?? (button === undefined ? plainLabel : stripMarkup(localize(language, button)));
+  const goOn = () => player.takeLateSkip() || (ending?.run ?? player.next)();
   const next = (
     <Button
       className={styles.next}
@@ -72,7 +73,7 @@ function StepButtons({ current }: { readonly current: LessonState }) {
       data-action="nextInLesson"
       title={ending === undefined ? `${label} (→)` : undefined}
       aria-disabled={needsAnswer || isRevealing}
-      onClick={isRevealing ? undefined : (ending?.run ?? player.next)}
+      onClick={isRevealing ? undefined : goOn}
     >
       {button !== undefined && <PointerIcon />}
       <span>{where === 'between' && !isRevealing ? messages.skip : label}</span>

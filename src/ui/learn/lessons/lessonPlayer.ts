@@ -13,6 +13,7 @@ import { followTasks } from './followTasks.ts';
 import { type AssignedLesson, committedAnswers, type PlayedLesson } from './player/assignedLesson.ts';
 import { drivePlayer, whenLoaded } from './player/driver.ts';
 import { lessonOfRun } from './player/fileLesson.ts';
+import { createLateSkipGuard } from './player/lateSkip.ts';
 import { createLessonLibrary } from './player/lessonLibrary.ts';
 import { isHandedOver, isInScene, type LessonStart, stateAt } from './player/lessonState.ts';
 import { createLessonStore, type LessonStore } from './player/playerState.ts';
@@ -33,7 +34,10 @@ export interface LessonPlayer {
   playCurrentRun(): void;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
+  /** Goes on or skips, unless the press is a late Skip. */
   next(): void;
+  /** Whether the press that is being handled was aimed at Skip. Ask before doing anything else in the place of `next`. */
+  takeLateSkip(): boolean;
   back(): void;
   /** Goes from the ending to the question at this step. Its explanation leads back to the ending. */
   review(step: number): void;
@@ -54,7 +58,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const { actions, branches, overlay, pageState, recent, runs, scheduler, toasts } = app;
   const store = createLessonStore();
   const library = createLessonLibrary(actions.reportChunkError);
-  const dispatch = drivePlayer(app, store);
+  const lateSkip = createLateSkipGuard(store);
+  const dispatch = drivePlayer(app, store, lateSkip.onStopReached);
   /** If the lesson was opened from the article companion, the id of the companion's run, to which `leave` returns. */
   let companionId: string | undefined;
 
@@ -76,7 +81,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     playCurrentRun: () =>
       dispatch({ type: 'enter', target: stateAt(lessonOfRun(runs.getState().run), undefined, 0, []), seeks: true }),
     setAssigned: library.setAssigned,
-    next: () => dispatch({ type: 'next', isPresenter: overlay.getState().opened.projector !== undefined }),
+    next: () => next(overlay.getState().opened.projector !== undefined),
+    takeLateSkip: lateSkip.takePress,
     back: () => dispatch({ type: 'back' }),
     review(step) {
       beginOpenRequest(app);
@@ -113,6 +119,10 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     },
   };
 
+  function next(isPresenter: boolean): void {
+    if (!lateSkip.takePress()) dispatch({ type: 'next', isPresenter });
+  }
+
   function takeOver(): void {
     if (!store.getState().current?.isTakenOver) activateUsableConsole(app);
     dispatch({ type: 'takeOver' });
@@ -127,7 +137,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     else if (!isInScene(current) || (control === 'play' && current.where !== 'step')) return false;
     else if (control === 'back') player.back();
     else if (control === 'takeOver') takeOver();
-    else if (control === 'forward') dispatch({ type: 'next', isPresenter: true });
+    else if (control === 'forward') next(true);
     else player.next();
     return true;
   }

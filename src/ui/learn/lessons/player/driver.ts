@@ -4,10 +4,12 @@ import { type Dispatch, performEffect } from './performEffect.ts';
 import type { LessonStore, Playback, PlayerEvent } from './playerState.ts';
 import { transition } from './transition.ts';
 
-export function drivePlayer(app: AppServices, store: LessonStore): Dispatch {
+/** @param onStopReached called when playback has reached a stop by itself, not by a skip */
+export function drivePlayer(app: AppServices, store: LessonStore, onStopReached: () => void): Dispatch {
   const { runs, scheduler } = app;
   /** The first event is being handled. Those that its effects cause wait until all of them have been performed. */
   const queue: PlayerEvent[] = [];
+  let wasPlaying = false;
 
   function playback(): Playback {
     const { run } = runs.getState();
@@ -19,8 +21,13 @@ export function drivePlayer(app: AppServices, store: LessonStore): Dispatch {
     if (queue.push(event) > 1) return;
     try {
       for (const queued of queue) {
-        const { state, effects } = transition(store.getState(), queued, playback());
+        const before = store.getState();
+        const now = playback();
+        const { state, effects } = transition(before, queued, now);
         store.setState(state, true);
+        const hasArrived = before.current?.where === 'between' && state.current?.where === 'step';
+        if (hasArrived && wasPlaying && queued.type === 'playbackChanged') onStopReached();
+        wasPlaying = now.playing;
         for (const effect of effects) performEffect(app, effect, dispatch);
         if (effects.length > 0) scheduler.wake();
       }
