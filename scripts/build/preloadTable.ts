@@ -3,7 +3,7 @@ import type { Rolldown } from 'vite';
 import { withImports } from './chunkGroupsPlugin.ts';
 
 /** The chunks that are listed by their name. Built-in content is listed by its path, as in `lessons/l05`. */
-const NAMES: readonly string[] = ['autosave', 'lessons', 'en', 'zh'];
+const NAMES: readonly string[] = ['autosave', 'lessons', 'openDocument', 'TaskListDialog', 'AssignmentBar', 'en', 'zh'];
 
 /** @returns the scripts and styles that each chunk needs besides those of the page */
 export function preloadTable(bundle: Rolldown.OutputBundle): Record<string, readonly string[]> {

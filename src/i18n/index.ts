@@ -25,6 +25,7 @@ export { formatRunReadError } from './formatRunReadError.ts';
 export { formatStep } from './formatStep.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';
 export { formatWhy, type WhyTexts } from './formatWhy.ts';
+export { OPENING_NOTICES } from './openingNotices.ts';
 export type { Messages };
 
 /** The supported languages with their native names. */

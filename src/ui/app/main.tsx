@@ -1,6 +1,7 @@
 /**
  * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed,
- * quota and preset of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
+ * quota and preset of the URL. A link to a lesson or the like replaces it before the first render. `?notes=` and `?live` mount
+ * other pages instead.
  */
 import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
 import { playLessonFiles, resumeLesson } from '../learn/lessons/openLesson.ts';
@@ -37,6 +38,7 @@ import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { preparePrinting } from './layouts/printing.ts';
 import { browserSettings, mount } from './mount.tsx';
+import { linkKindOf, showOpeningNotice } from './openingNotice.ts';
 import { persistEditors } from './persistEditors.ts';
 import { resumeRestoredActivities } from './resumeActivity.ts';
 import { createScriptingApi } from './scriptingApi.ts';
@@ -50,6 +52,7 @@ import {
   returnToAssignment,
 } from './startup.ts';
 import { readUrlParams, resumesStoredRun } from './urlParams.ts';
+import { whenLinkOpened } from './whenLinkOpened.ts';
 
 /** From the moment at which the first view is complete, however long that takes. Leaves the network to a first command; ms. */
 const PRECACHE_DELAY_MS = 4_000;
@@ -85,15 +88,16 @@ else if (canStart) {
       ? openEmptyRun({ ...defaultScenario(seed), members, ...kind, quotaBytes: quotaBytes ?? 0 })
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
   const startFirst = (): Run => openFirstRun(seed, quotaBytes, preset && PRESET_FIELDS[preset]);
+  const settings = browserSettings(embed);
+  const homework = hasLink || contentLink || embed ? undefined : embeddedAssignment();
+  const linkKind = linkKindOf(window.location) ?? (homework === undefined ? undefined : 'assignment');
+  if (linkKind !== undefined) showOpeningNotice(linkKind, settings.getState().language);
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
     respectReducedMotion(first);
-    const settings = browserSettings(embed);
     // An embed has no switch, so it ignores the reader's setting.
     settings.setState({ linkedViewMode: params.viewMode ?? (embed && 'detailed') });
-    // The scripting API is available at once; the first render waits for the fonts.
-    const { app, rendered } = mount(element, first, start, settings, installFonts(PRELOADED_FONTS, whenStarted(first)));
-    window.etcdscope = createScriptingApi(app, rendered);
+    const { app, render } = mount(element, first, start, settings);
     // A frame shares its history with the page around it.
     const history =
       embed === undefined && window.parent === window
@@ -107,7 +111,6 @@ else if (canStart) {
     resumeRestoredActivities(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
-    const homework = hasLink || contentLink ? undefined : embeddedAssignment();
     const pageLoad = currentOpenRequest(app);
     // An assignment comes first, because it has its own copies of its lessons.
     const assignmentsOpened = embed === undefined ? openAssignments(app, pageLoad, homework) : undefined;
@@ -115,13 +118,18 @@ else if (canStart) {
       contentLink &&
       assignmentsOpened?.then(() => openLinkedContent(app, contentLink, pageLoad)).catch(app.actions.reportChunkError);
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
-    if (loading === undefined) deferLazyChunks(contentOpened ?? whenStarted(first));
+    if (loading === undefined) deferLazyChunks(whenStarted(first));
     if (classRecord.read() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
     const lessonResumed = hasLesson ? resumeLesson(app, hasLink ? 'link' : 'reload', assignmentsOpened) : undefined;
     if (embed === undefined) void Promise.resolve(lessonResumed).then(() => playLessonFiles(app));
     if (embed === undefined) void persistEditors(app, hasLink || contentLink ? undefined : Promise.resolve(lessonResumed));
+    const opening = Promise.all([assignmentsOpened, contentOpened, lessonResumed]);
+    const linkOpened = linkKind && whenLinkOpened(app, opening, pageLoad);
+    // The scripting API is available at once; the first render waits for the link's content and for the fonts.
+    const rendered = render(Promise.all([linkOpened, installFonts(PRELOADED_FONTS, linkOpened ?? whenStarted(first))]));
+    window.etcdscope = createScriptingApi(app, rendered);
     const startAutosave = async () => {
       await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
       await enableAutosave(app, resumes);
@@ -130,7 +138,7 @@ else if (canStart) {
     };
     const startsAutosave = resumes ? loading === undefined : embed === undefined;
     const autosaveStarted = startsAutosave ? startAutosave() : undefined;
-    void Promise.all([assignmentsOpened, contentOpened, lessonResumed]).finally(() => history?.start(autosaveStarted));
+    void opening.finally(() => history?.start(autosaveStarted));
     void window.etcdscope.whenIdle().then(() => setTimeout(() => precache(app), PRECACHE_DELAY_MS));
     return app;
   };

@@ -1,6 +1,6 @@
 /** Creates the app services around a first run and renders the app into an element. */
 import { flushSync } from 'react-dom';
-import { createRoot, type Root } from 'react-dom/client';
+import { createRoot } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
 import '../components/styles/subject.css';
@@ -21,17 +21,13 @@ const loadBranchManager = lazyService(async (app) =>
   (await import('../session/branches/branchManager.ts')).createBranchManager(app),
 );
 
-/**
- * @param readyToRender delays the first render; omitted: render at once
- * @returns the app services, the React root for unmounting, and a promise of the first render
- */
-export function mount(
-  element: HTMLElement,
-  first: Run,
-  start: StartRun,
-  settings: SettingsStore,
-  readyToRender?: Promise<unknown>,
-): { readonly app: AppServices; readonly root: Root; readonly rendered: Promise<void> } {
+interface MountedApp {
+  readonly app: AppServices;
+  /** Renders the app once `ready` has resolved and the language has loaded. */
+  render(ready: Promise<unknown>): Promise<void>;
+}
+
+export function mount(element: HTMLElement, first: Run, start: StartRun, settings: SettingsStore): MountedApp {
   const page = document.documentElement;
   const isEmbedded = readUrlParams(window.location.search).embed !== undefined;
   if (isEmbedded) fixScale(page);
@@ -41,12 +37,13 @@ export function mount(
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);
   element.classList.add('page-column');
   const root = createRoot(element);
-  // Apply language, theme and sizes before the first render, so that nothing flashes.
-  const initialSettings = settings.getState();
-  const messages = loadMessages(initialSettings.language).catch(() => loadMessages('en'));
+  const loadingMessages = loadMessages(settings.getState().language).catch(() => loadMessages('en'));
   // Without any language the app cannot render, so `public/begin.js` shows the error.
-  messages.catch(reportError);
-  const rendered = Promise.all([messages, readyToRender]).then(([messages]) => {
+  loadingMessages.catch(reportError);
+  async function render(ready: Promise<unknown>): Promise<void> {
+    const [messages] = await Promise.all([loadingMessages, ready]);
+    // Apply language, theme and sizes before the first render, so that nothing flashes.
+    const initialSettings = settings.getState();
     applyLanguage(page, initialSettings.language);
     applyTheme(page, initialSettings, app.tokens);
     applyFontWidth(page, app.tokens);
@@ -54,8 +51,8 @@ export function mount(
     // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
     flushSync(() => root.render(<App app={app} messages={messages} />));
     document.getElementById('opening')?.remove();
-  });
-  return { app, root, rendered };
+  }
+  return { app, render };
 }
 
 /**

@@ -3,8 +3,9 @@ import { type ComponentType, createElement, useEffect } from 'react';
 import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
 import { useApp } from '../core/appContext.tsx';
 import { useOverlay } from '../core/hooks.ts';
-import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
-import type { OverlayId, OverlayProps } from '../core/stores/overlay.ts';
+import { type LazyComponent, lazyComponent } from '../core/lazy/lazyComponent.tsx';
+import type { OverlayId, OverlayProps, OverlayState } from '../core/stores/overlay.ts';
+import { LoadingDialog } from './LoadingDialog.tsx';
 
 /** In document order. */
 const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<OverlayProps[Id]>> } = {
@@ -42,19 +43,28 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   restore: () => import('../features/snapshotRestore/RestoreDialog.tsx').then((m) => m.RestoreDialog),
 };
 
+/** The page stays usable beside these. All others are modal dialogs. */
+const MODELESS: readonly OverlayId[] = ['replayProgress', 'lessonEditor', 'unsavedWork', 'externalClientsBar', 'projector'];
+
 // The table's type allows no other keys.
 const IDS = Object.keys(OVERLAYS) as OverlayId[];
-const SLOTS = IDS.filter((id) => id !== 'lessonEditor').map((id) => createElement(createSlot(id), { key: id }));
+const SLOTS = IDS.filter((id) => id !== 'lessonEditor').map((id) => ({ id, Slot: createSlot(id) }));
+const SLOT_ELEMENTS = SLOTS.map(({ id, Slot }) => <Slot key={id} />);
 
 /** The one overlay with a track of its own. */
 export const LessonEditorSlot = createSlot('lessonEditor');
 
 export function OpenOverlays() {
-  return SLOTS;
+  return SLOT_ELEMENTS;
+}
+
+/** Loads the open overlays before the first render, so that the page does not appear without them. Never rejects. */
+export function preloadOverlays({ opened }: OverlayState): Promise<unknown> {
+  return Promise.all(SLOTS.map(({ id, Slot }) => id in opened && Slot.preload()));
 }
 
 /** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */
-function createSlot<Id extends OverlayId>(id: Id): ComponentType {
+function createSlot<Id extends OverlayId>(id: Id): LazyComponent<object> {
   function LoadFailed() {
     const { actions, overlay } = useApp();
     useEffect(() => {
@@ -64,8 +74,12 @@ function createSlot<Id extends OverlayId>(id: Id): ComponentType {
     }, [actions, overlay]);
     return undefined;
   }
-  const Overlay = lazyComponent<OverlayProps[Id]>(OVERLAYS[id], LoadFailed);
-  return function Slot() {
+  function Loading() {
+    const { overlay } = useApp();
+    return <LoadingDialog onClose={() => overlay.getState().close(id)} />;
+  }
+  const Overlay = lazyComponent<OverlayProps[Id]>(OVERLAYS[id], LoadFailed, MODELESS.includes(id) ? undefined : Loading);
+  function Slot() {
     const props: OverlayProps[Id] | undefined = useOverlay(({ opened }) => opened[id]);
     const { overlay } = useApp();
     return (
@@ -75,5 +89,6 @@ function createSlot<Id extends OverlayId>(id: Id): ComponentType {
         </ErrorBoundary>
       )
     );
-  };
+  }
+  return Object.assign(Slot, { preload: Overlay.preload });
 }

@@ -3,6 +3,7 @@
 import type { Messages } from '../../i18n/index.ts';
 import { clickBack, clickForward } from './actions/annotationClicker.ts';
 import { focusConsole } from './actions/focusConsole.ts';
+import { holdKey } from './actions/heldKeys.ts';
 import type { AppServices } from './appContext.tsx';
 import { MAXIMIZABLE_REGIONS, PANEL_KEYS, PANELS, STORE_DETAILS } from './views/viewIds.ts';
 
@@ -56,7 +57,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
     help: ['Ctrl K', 'search'],
     run: openPalette,
   },
-  { key: /^(.|Enter|Escape)$/, isLocal: true, when: isOutsideDialogs, capture: always, run: typeIntoLoadingPalette },
+  // While a dialog or the prompt loads, only the browser's function keys act.
+  { key: /^(?!F\d)/, isLocal: true, when: isOutsideDialogs, capture: always, run: (_, { typed }) => holdKey(typed) },
+  { key: /^z$/, ctrl: true, when: isOutsideDialogs, capture: always, run: () => holdKey('Undo') },
   // The keys of a presentation remote, in both windows of a class.
   { key: /^PageDown$/, when: isRemotePageKey, capture: always, run: 'classNext' },
   { key: /^PageUp$/, when: isRemotePageKey, capture: always, run: 'classBack' },
@@ -80,7 +83,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   // A letter that is also a shortcut of the page chooses an answer only while the question has the focus.
   { key: LETTER, isLocal: true, when: (press) => isIn(press, '[data-question]'), run: 'chooseAnswer' },
   { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
-  { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
+  { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: (app) => focusConsole(app) },
   { help: ['Ctrl \\', 'otherConsole'] },
   { key: /^s$/, help: ['S', 'toggleStore'], run: (app) => app.arrangement.dispatch({ type: 'toggleView', view: 'store' }) },
   { key: /^[1-3]$/, help: ['1 – 3', 'toggleStoreDetails'], run: toggleStoreDetails },
@@ -95,8 +98,6 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: LETTER, when: (press) => !isIn(press, `${FIELDS}, [role="menu"]`), help: ['A B C', 'chooseAnswer'], run: 'chooseAnswer' },
 
   // Esc leaves one thing at a time. Tooltips, menus and dialogs close by themselves, before these rows.
-  // The help was requested, but its chunk has not loaded yet.
-  { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
   // A remote's start button sends F5 and Esc in turn, which must neither close a stop's view nor jump to the end of the run.
   { key: ESCAPE, when: (press) => isOnPage(press) && isEscapeFree(press), capture: isInConsoleOrPanel, run: 'classEscape' },
@@ -219,15 +220,6 @@ function hasTextAfterCaret({ target }: KeyPress): boolean {
 
 function openPalette({ overlay }: AppServices): void {
   overlay.getState().open('palette', overlay.getState().opened.palette ?? { query: '' });
-}
-
-/** Keeps the keys that are typed while the palette's chunk loads from reaching the console or other shortcuts. */
-function typeIntoLoadingPalette({ overlay }: AppServices, { key, typed }: KeyPress): boolean {
-  const { opened, open, close } = overlay.getState();
-  if (opened.palette === undefined) return false;
-  if (key === 'Escape') close('palette');
-  else if (key !== 'Enter') open('palette', { query: opened.palette.query + typed });
-  return true;
 }
 
 export function togglePlayback({ pageState, runs }: AppServices): void {

@@ -506,14 +506,6 @@ describe('keyboard shortcuts', () => {
     timeline.remove();
   });
 
-  it('close the help while its chunk is still loading', () => {
-    const { app } = appOf('open', false);
-    handleShortcut(app, key('?'));
-    expect('help' in app.overlay.getState().opened).toBe(true);
-    handleShortcut(app, key('Escape'));
-    expect('help' in app.overlay.getState().opened).toBe(false);
-  });
-
   it('belong to a field that has the focus', () => {
     const { app, run } = appOf('open', false);
     const input = document.body.appendChild(document.createElement('input'));

@@ -1,11 +1,11 @@
 /**
- * First paint: draws a static cluster while the main bundle is still loading. It is a small separate script that uses the stage's
- * components without React. `src/ui/app/mount.tsx` replaces it with the app.
+ * First paint: draws a static cluster, or names the link that is opening, while the main bundle is still loading. It is a small
+ * separate script that uses the stage's components without React. `src/ui/app/mount.tsx` replaces it with the app.
  */
 
 import { prestartBus } from '../../../workers/index.ts';
 import banner from '../../components/Banner.module.css';
-import { parseSettings } from '../../core/stores/settings.ts';
+import { browserLanguage, parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { termHue } from '../../core/theme/termHue.ts';
@@ -33,6 +33,7 @@ import right from '../layouts/desktop/DataColumn.module.css';
 import desktop from '../layouts/desktop/Desktop.module.css';
 import phone from '../layouts/phone/Phone.module.css';
 import workspace from '../layouts/Workspace.module.css';
+import { linkKindOf, showOpeningNotice } from '../openingNotice.ts';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
 import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
 import { preloadChunks } from './preloadChunks.ts';
@@ -41,10 +42,9 @@ import { preloadChunks } from './preloadChunks.ts';
 const { notes, isLive, embed } = readUrlParams(window.location.search);
 if (document.getElementById('root')?.firstChild === null && notes === undefined && !isLive) {
   try {
-    const shown = predictCluster();
     const { worker, chunks = '{}' } = document.currentScript?.dataset ?? {};
     if (embed !== undefined) fixScale(document.documentElement);
-    draw(document.documentElement, shown);
+    draw(document.documentElement);
     if (worker !== undefined) prestartBus(worker);
     preloadChunks(JSON.parse(chunks));
   } catch (error) {
@@ -62,12 +62,18 @@ function predictCluster(): readonly MemberView[] {
   return (isDefaultRun ? DEFAULT_RUN_VIEW : BLANK_RUN_VIEW).members;
 }
 
-function draw(root: HTMLElement, members: readonly MemberView[]): void {
-  const { theme = 'system', hall = false, sizes = {}, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
+function draw(root: HTMLElement): void {
+  const { theme = 'system', hall = false, sizes = {}, visits = 0, language } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, isPresentationMode: hall }, tokens);
   applyRegionSizes(root, sizes);
+  const linkKind = linkKindOf(window.location);
+  if (linkKind !== undefined) {
+    showOpeningNotice(linkKind, language ?? browserLanguage());
+    return;
+  }
 
+  const members = predictCluster();
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';

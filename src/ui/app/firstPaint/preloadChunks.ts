@@ -4,6 +4,7 @@
 import { browserLanguage, parseSettings } from '../../core/stores/settings.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { initialRunSource } from '../initialRunSource.ts';
+import { linkKindOf } from '../openingNotice.ts';
 import { readUrlParams, resumesStoredRun } from '../urlParams.ts';
 
 /** @param table each chunk's files (`scripts/build/preloadTable.ts`) */
@@ -26,5 +27,6 @@ function neededChunks(): readonly string[] {
     const { kind, id } = contentLink;
     names.push('lessons', kind === 'lab' ? kind : `${kind}s/${id.toLowerCase()}`);
   }
+  if (linkKindOf(window.location) === 'assignment') names.push('lessons', 'openDocument', 'TaskListDialog', 'AssignmentBar');
   return names;
 }

@@ -14,6 +14,8 @@ import styles from './areas.module.css';
 export const Console = lazyComponent(
   () => import('../../../regions/console/ConsolePane.tsx').then((module) => module.ConsolePane),
   ChunkError,
+  // Tells `focusConsole` to wait.
+  () => <span hidden data-console-loading />,
 );
 
 const LazyKindLabel = lazyComponent(
