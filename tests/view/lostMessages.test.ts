@@ -59,7 +59,7 @@ const dropNext = (message: LinkMessageType, from: number, to: number): Action =>
 test.each([
   [dropNext('MsgVoteResp', 2, 1), 'The vote of n2 for n1 was lost.', 'n2 投给 n1 的票在途中丢失了', 'grantLost'],
   [dropNext('MsgVote', 1, 2), 'The vote request from n1 to n2 was lost.', 'n1 发给 n2 的投票请求丢失了', 'requestLost'],
-  [cut([2, 1]), 'No majority: no member reaches 2 of 3.', '能互相连通的不足 2 个', undefined],
+  [cut([2, 1]), 'No majority: no member reaches 2 of 3.', '找不出 2 个能互相连通的', undefined],
 ])('a campaign names its lost message after %j', (fault, english, chinese, state) => {
   const { play, page, why, frame } = scene(3, 11);
   play(500, fault, crash(3), timeout(1));

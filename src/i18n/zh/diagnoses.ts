@@ -75,7 +75,7 @@ function shortageCause({ cause, names, have, needed, voters, hasLearner, side }:
       if (have === 0) return `${side === undefined ? '' : `${SIDES[side]}中`}没有${noun}在运行`;
       return `${total && `${total}中`}只有 ${have} 个在运行${paused}`;
     case 'links':
-      if (total) return `${total}中能互相连通的不足 ${needed} 个${paused}`;
+      if (total) return `${total}中找不出 ${needed} 个能互相连通的${paused}`;
       return `${have === 1 ? `各${noun}互不连通` : `能互相连通的最多只有 ${have} 个`}${paused}`;
     case 'stalledDisk':
       return `${names.join('、')} 的磁盘卡住了`;
