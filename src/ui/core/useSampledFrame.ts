@@ -1,11 +1,15 @@
 /** Throttles a selector while a busy cluster is playing, because its results could not be read at the publish rate. */
-import { startTransition, useCallback, useMemo, useRef, useState } from 'react';
+import { startTransition, useCallback, useMemo, useState } from 'react';
 import { type Frame, hasBusyClients } from '../../view/index.ts';
+import type { Run } from '../../workers/index.ts';
 import { useFrame, usePainter, useRunState } from './hooks.ts';
 import type { Painter } from './rendering/frameScheduler.ts';
 
 /** Interval between updates, ms. */
 const BUSY_INTERVAL_MS = 500;
+
+/** Each run has one sample, so that all regions show the same moment. */
+const samples = new WeakMap<Run, { readonly frame: Frame; readonly takenAtMs: number }>();
 
 /** Like `useFrame`. Pass a stable `select`, or the render that its result causes selects from the same frame again. */
 export function useSampledFrame<T>(
@@ -27,18 +31,26 @@ function useBusySample(): Frame | undefined {
   const isBusy = useFrame(hasBusyClients);
   const isSampling = isBusy && isPlaying;
   const [sample, setSample] = useState<Frame | undefined>(undefined);
-  const sampledAt = useRef(Number.NEGATIVE_INFINITY);
   const paint = useCallback<Painter>(
     (run, nowMs) => {
-      if (!isSampling) {
-        if (sample !== undefined) startTransition(() => setSample(undefined));
-      } else if (nowMs - sampledAt.current >= BUSY_INTERVAL_MS) {
-        sampledAt.current = nowMs;
-        setSample(run.discreteFrame());
+      if (isSampling) {
+        const shared = sharedSample(run, nowMs);
+        if (shared !== sample) setSample(shared);
+      } else if (sample !== undefined) {
+        samples.delete(run);
+        startTransition(() => setSample(undefined));
       }
     },
     [isSampling, sample],
   );
   usePainter(paint);
   return isBusy ? sample : undefined;
+}
+
+function sharedSample(run: Run, nowMs: number): Frame {
+  const latest = samples.get(run);
+  if (latest !== undefined && nowMs - latest.takenAtMs < BUSY_INTERVAL_MS) return latest.frame;
+  const frame = run.discreteFrame();
+  samples.set(run, { frame, takenAtMs: nowMs });
+  return frame;
 }
