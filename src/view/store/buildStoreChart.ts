@@ -123,6 +123,8 @@ function wantedRevisions(
   return [
     reveal?.revision ?? 0,
     ...(named?.revisions ?? []),
+    // A compaction leaves the current values as they are, which the chart must go on showing.
+    compaction > 0 ? currentRevision(kv) : 0,
     // The column before shows what was replaced, deleted or compacted.
     ...[writeRevision, compactedTo].flatMap((revision) => [revision, revision - 1]),
     ...read,

@@ -47,7 +47,9 @@ it('draws the latest read: empty, stale, waiting, failed, or of a revision that 
   wait(2_000);
   expect(chart().request?.state).toBe('failed');
   ask(compaction(4));
-  expect(chart({ columns: 2 })).toMatchObject({ compactRevision: 4, columns: [{ revision: 3 }, { revision: 4 }] });
+  // The current values come first, and then the last revision that was compacted.
+  expect(chart({ columns: 2 })).toMatchObject({ compactRevision: 4, columns: [{ revision: 4 }, { revision: 5 }] });
+  expect(chart({ columns: 3 }).columns[0]?.revision).toBe(3);
   for (const [revision, type] of [
     [2, 'compacted'],
     [9, 'futureRevision'],
