@@ -89,7 +89,7 @@ it('is offered in a challenge only if that allows cuts and heals', () => {
   expect(offers).toEqual([false, false, true]);
 });
 
-it('puts each console on the side of its members, and offers that again once they have changed sides', async () => {
+it('puts each console on the side of its members, and does not offer that again while each side has one', async () => {
   const app = await partitioned();
   const consoles = () => consolesOf(app).getState();
   const shown = () => consoles().panes.map((pane) => consoles().tabs.find(({ client }) => client === pane.shown)?.member);
@@ -98,7 +98,6 @@ it('puts each console on the side of its members, and offers that again once the
   expect(hasSideConsoles(runOf(app).frame(), consoles())).toBe(true);
   for (const member of [5, 2]) app.actions.moveToOtherSide(member);
   await pass(app, 0.01);
-  expect(hasSideConsoles(runOf(app).frame(), consoles())).toBe(false);
-  consoles().openSides();
-  expect(shown()).toEqual([1, 4]);
+  expect(hasSideConsoles(runOf(app).frame(), consoles())).toBe(true);
+  expect(shown()).toEqual([4, 1]);
 });

@@ -14,13 +14,22 @@ const POLL_INTERVAL = 20_000;
 
 const WRITE = /^\s*(etcdctl\s+)?(put|del)\s/;
 
-/** Whether the two sessions are open, and still on the two sides. While both are idle, they must be in the order of the stage. */
-export function hasSideConsoles(frame: Frame, { sides, tabs, panes }: Consoles): boolean {
-  const own = sides.map((client) => tabs.find((tab) => tab.client === client));
-  if (opposingSides(frame)?.every((side, at) => side.members.includes(own[at]?.member ?? 0)) !== true) return false;
-  const [first, second] = sides.map((client) => panes.findIndex(({ clients }) => clients.includes(client)));
-  const isInOrder = first === Number(isFirstSideRight(frame));
-  return first !== second && (isInOrder || own.some((tab) => tab !== undefined && !isIdle(tab)));
+/** Whether the two sessions have a pane each, and are still on the two sides, in either order. */
+export function hasSideConsoles(frame: Frame, consoles: Consoles): boolean {
+  const clients = currentSides(frame, consoles);
+  const [first, second] = clients.map((client) => consoles.panes.findIndex((pane) => pane.clients.includes(client)));
+  return first !== second && areOnSides(frame, consoles, clients);
+}
+
+/** The clients of the first and the second side. A later partition may have exchanged them. */
+function currentSides(frame: Frame, consoles: Consoles): readonly number[] {
+  const exchanged = consoles.sides.toReversed();
+  return areOnSides(frame, consoles, exchanged) ? exchanged : consoles.sides;
+}
+
+function areOnSides(frame: Frame, { tabs }: Consoles, clients: readonly number[]): boolean {
+  const members = clients.map((client) => tabs.find((tab) => tab.client === client)?.member);
+  return opposingSides(frame)?.every((side, at) => side.members.includes(members[at] ?? 0)) === true;
 }
 
 /**
@@ -97,7 +106,8 @@ export function sessionToInterrupt({ sides, tabs, panes }: Consoles, client: num
  * @param showsBothSides if not, the write's own session stays in view
  */
 export function submitTyped(run: Run, store: ConsoleStore, client: number, text: string, showsBothSides = false): void {
-  const { sides, tabs, postponed, submit, activate } = store.getState();
+  const { tabs, postponed, submit, activate } = store.getState();
+  const sides = currentSides(run.drawnFrame(), store.getState());
   const tabOf = (wanted: number | undefined) => store.getState().tabs.find((tab) => tab.client === wanted);
   const tab = tabs.find((each) => each.client === client);
   const isFirstWrite = tab !== undefined && isIdle(tab) && run.state().atLive && WRITE.test(text);

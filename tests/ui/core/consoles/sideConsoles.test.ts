@@ -8,6 +8,7 @@ import { presetNetwork, sitesOf } from '../../../../src/runs/settings/networkPre
 import { freshScenario, MILLISECOND, SECOND } from '../../../../src/sim/index.ts';
 import { createConsoles } from '../../../../src/ui/core/consoles/consoles.ts';
 import { createProgramsInView } from '../../../../src/ui/core/consoles/programsInView.ts';
+import { hasSideConsoles } from '../../../../src/ui/core/consoles/sideConsoles.ts';
 import { bothWays } from '../../../../src/ui/core/run/linkLists.ts';
 import { leaderSideOf, minorityOf, sideOf } from '../../../../src/ui/core/run/partitionSides.ts';
 import { type Frame, highestTermLeader, logEnd, logTerm } from '../../../../src/view/index.ts';
@@ -237,4 +238,19 @@ test.each([1, 2, 3, 4, 5])('Both sides keeps a watch on n%i in the pane of its s
   const { tabs, panes } = store.getState();
   const shown = panes.find(({ clients }) => clients.includes(watcher))?.shown;
   expect(sideOf(run.frame(), member)?.members).toContain(tabs.find(({ client }) => client === shown)?.member);
+});
+
+test('two consoles that have exchanged their sides still count as both sides, and exchange their parts', async () => {
+  const { run, store, active, enter } = partitioned(5, 1);
+  store.getState().openSides();
+  const { sides, tabs, setMember, activate } = store.getState();
+  const [first = 0, second = 0] = sides;
+  const memberOf = (client: number) => tabs.find((tab) => tab.client === client)?.member ?? 0;
+  setMember(first, memberOf(second));
+  setMember(second, memberOf(first));
+  expect(hasSideConsoles(run.frame(), store.getState())).toBe(true);
+  activate(second);
+  await enter('put color blue');
+  await enter('put color yellow');
+  expect([active()?.client, store.getState().postponed]).toEqual([first, { client: first }]);
 });
