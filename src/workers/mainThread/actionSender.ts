@@ -31,6 +31,7 @@ export interface ActionSender {
   /** Pauses until `perform` accepts an action that is not automatic. */
   pauseUntilAction(): void;
   actorOf(action: Action): Actor | undefined;
+  setActor(action: Action, actor: Actor | undefined): void;
   /** Wraps `targetOf`, so that a request counts as made by the actor who last asked for its client. */
   trackActors(targetOf: RunActions['target']): RunActions['target'];
   /**
@@ -144,6 +145,7 @@ export function createActionSender({
       update({ playsOnAction: true });
     },
     actorOf: (action) => actors.get(action),
+    setActor: (action, actor) => void actors.set(action, actor),
     trackActors: (targetOf) => (client, actor) => {
       clientActors.set(client, actor);
       return targetOf(client);

@@ -345,6 +345,7 @@ export function openPageRun(
     act: (action) => perform([action], 'script'),
     actAll: (all, actor = 'script') => perform(all, actor),
     actorOf: actions.actorOf,
+    setActor: actions.setActor,
     setGuard: actions.setGuard,
     refusalCount: actions.refusalCount,
     takeBack: actions.takeBack,

@@ -23,6 +23,7 @@ import { hasReplayed, type OpenedRun, reopenRun, sourceOf } from '../../persiste
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
 import { showBranch } from '../replaceRun.ts';
+import { type Actors, actorsOf, restoreActors } from './branchActors.ts';
 import { differenceOf } from './branchDifference.ts';
 import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
 import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } from './serializeBranch.ts';
@@ -41,6 +42,8 @@ export function createBranchManager(app: AppServices): BranchManager {
   const { actions, branches, runs, toasts } = app;
   /** The branch of each run, including the previous run. */
   const branchOfRun = new WeakMap<Run, { readonly branchSet: BranchSet; readonly id: number }>();
+  /** Who performed the actions of each branch that was left. The serialized run does not say. */
+  const actorsOfLeft = new WeakMap<SerializedRun, Actors>();
   /** Actions requested while a new branch is replaying. */
   let queued: (() => void)[] = [];
 
@@ -65,7 +68,9 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (left !== undefined && hasReplayed(old)) {
       const { branchSet, id } = left;
       branchSet.tree = updateBranch(branchSet.tree, id, { end: old.live() });
-      branchSet.left.set(id, serializeBranch(old, app.sessions(old)));
+      const serialized = serializeBranch(old, app.sessions(old));
+      branchSet.left.set(id, serialized);
+      actorsOfLeft.set(serialized, actorsOf(old));
     }
     if (currentBranch !== undefined) {
       const { branchSet, id } = currentBranch;
@@ -166,6 +171,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     // `replay` has reported a failure.
     if (!isReady) return opened?.run.state().phase === 'failed' ? undefined : reportNotBranched();
     const { run, sessions } = opened;
+    restoreActors(run, actorsOf(old));
     if (sessions !== undefined) app.attachSessions({ run, sessions: withPendingInput(sessions, app.sessions(old)) });
     const branchSet = branchSetOf(old);
     const previousRun = branchSet.tree;
@@ -207,7 +213,9 @@ export function createBranchManager(app: AppServices): BranchManager {
       return;
     }
     const opened = reopenRun({ ...left, playhead: at ?? left.live, isPlaying: false });
-    if (await replay(opened)) makeCurrent(opened.run, branchSet, switchBranch(branchSet.tree, id));
+    if (!(await replay(opened))) return;
+    restoreActors(opened.run, actorsOfLeft.get(left));
+    makeCurrent(opened.run, branchSet, switchBranch(branchSet.tree, id));
   }
 
   /** Compares the current run with the one that `other` returns. */

@@ -16,6 +16,8 @@ export interface RunActions {
    * Returns who performed an action. The journal does not record that, so it is unknown for actions from before the run was opened.
    */
   actorOf(action: Action): Actor | undefined;
+  /** Says who performed an action from before the run was opened. */
+  setActor(action: Action, actor: Actor | undefined): void;
   /** Sets the check that every later action, request and schedule must pass. */
   setGuard(guard: ActionGuard): void;
   /** How often the guard has refused. */

@@ -1,16 +1,18 @@
 // @vitest-environment happy-dom
 /** The list of changes over a running cluster: when the page has it, and what its rows say. */
 import { flushSync } from 'react-dom';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { PUT } from '../../../../scripts/bench/putWorkload.ts';
 import { ENGLISH, formatChangeRow, loadMessages } from '../../../../src/i18n/index.ts';
 import { freshScenario } from '../../../../src/sim/index.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { ORIGINAL_BRANCH } from '../../../../src/ui/core/stores/branches.ts';
 import { DrawnContext } from '../../../../src/ui/core/views/drawnContext.ts';
 import { drawnIn, type ViewMode } from '../../../../src/ui/core/views/drawnParts.ts';
 import { Changes } from '../../../../src/ui/regions/changes/Changes.tsx';
 import type { ListRow } from '../../../../src/ui/regions/changes/listRows.ts';
 import { useListRows } from '../../../../src/ui/regions/changes/useListRows.ts';
+import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
 import { replaceRun } from '../../../../src/ui/session/replaceRun.ts';
 import { changeRowsOf } from '../../../../src/view/index.ts';
 import { openInlineRun } from '../../inlineRun.ts';
@@ -133,6 +135,28 @@ test('a row says who acted, and names nobody if that is unknown', async () => {
   replaceRun(app, { run: openInlineRun(run.scenario, run.journal(), run.live()), activity: { type: 'free' } });
   await pass(app, 0.1);
   expect(actionsOf(app)).toEqual(['Crash n2', 'Start n2', 'Pause n3', ...unknown]);
+});
+
+test('an action keeps its actor in a new branch, and in a branch that is replayed again', async () => {
+  const app = await openCluster(5);
+  const manager = createBranchManager(app);
+  app.actions.inject({ type: 'crash', member: 2 });
+  await pass(app, 1);
+  runOf(app).act({ type: 'restart', member: 2 });
+  await pass(app, 1);
+  const branchAt = async (time: number) => {
+    const before = runOf(app);
+    before.seek(time);
+    manager.startBranch();
+    await vi.waitFor(() => expect(runOf(app)).not.toBe(before));
+    await pass(app, 0.3);
+  };
+  await branchAt(runOf(app).live() - 1_500_000);
+  expect(actionsOf(app)).toEqual(['You Crash n2']);
+  // After a second branch, the first run is no longer in memory.
+  await branchAt(runOf(app).live() - 100_000);
+  manager.switchTo(ORIGINAL_BRANCH);
+  await vi.waitFor(() => expect(actionsOf(app)).toEqual(['You Crash n2', 'Script Start n2']));
 });
 
 test('a fault that waits for Play has its actor and its links', async () => {
