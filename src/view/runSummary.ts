@@ -2,7 +2,9 @@
  * Summarizes a run for the Timeline view: how the requests ended, when no leader had a quorum, and what each member was doing. It
  * combines the timeline with a frame, and ends at that frame's time.
  */
+
 import { deepEqual } from '../base/index.ts';
+import type { StopKind } from './frame/callPhase.ts';
 import type { ClusterPeriod, LinkCondition, MemberCondition } from './frame/clusterPeriod.ts';
 import type { CommandResult } from './frame/commandResult.ts';
 import type { Frame } from './frame/frame.ts';
@@ -37,7 +39,7 @@ export interface Outage extends Interval {
 
 export type LaneState = LaneSegment['role'] | Exclude<MemberCondition, 'none'>;
 
-export interface StateSpan extends Interval {
+export interface StateSpan extends Interval, StopKind {
   readonly state: LaneState;
   readonly term: number;
 }
@@ -149,7 +151,7 @@ function spansOf<Value>(
 function statesOf(segments: readonly LaneSegment[], conditions: readonly ValueSpan<MemberCondition>[]): readonly StateSpan[] {
   const states: StateSpan[] = [];
   let first = 0;
-  for (const { from, to, role, term } of segments) {
+  for (const { from, to, role, term, isNoCrash } of segments) {
     while (first < conditions.length - 1 && (conditions[first]?.to ?? 0) <= from) first++;
     for (let i = first; i < conditions.length; i++) {
       const condition = conditions[i];
@@ -159,9 +161,11 @@ function statesOf(segments: readonly LaneSegment[], conditions: readonly ValueSp
         to: Math.min(to, condition.to),
         term,
         state: stateOf(role, condition.value),
+        ...(isNoCrash && { isNoCrash }),
       };
       const last = states.at(-1);
-      if (last?.state === span.state && last.term === term) states[states.length - 1] = { ...last, to: span.to };
+      if (last?.state === span.state && last.term === term && last.isNoCrash === isNoCrash)
+        states[states.length - 1] = { ...last, to: span.to };
       else states.push(span);
     }
   }

@@ -20,6 +20,7 @@ import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
 import { recordedRow } from './fold/rowStore.ts';
 import type { Recording } from './fold/traceRecording.ts';
+import type { StopKind } from './frame/callPhase.ts';
 import { groupsAcross } from './frame/links.ts';
 import { contenderOf, type LockContender, type LockStep, nextStepOf } from './frame/lockContenders.ts';
 import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
@@ -116,12 +117,13 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       // If a member is started and crashed at the same time, its stop row precedes its boot row, and it must stay stopped.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
       return;
-    case ROW_KIND.stop:
-      if (StopRow.reason(row) === 'threw')
-        state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
-      beginSegment(state, row.a, row.time, 0, 'stopped');
+    case ROW_KIND.stop: {
+      const reason = StopRow.reason(row);
+      if (reason === 'threw') state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
+      beginSegment(state, row.a, row.time, 0, 'stopped', reason === 'crash' ? {} : { isNoCrash: true });
       beginLeaderlessBand(state, row.time);
       return;
+    }
     case ROW_KIND.role: {
       const role = ROLES[RoleRow.code(row)] ?? 'follower';
       const current = currentSegment(state, row.a);
@@ -178,19 +180,26 @@ function markIneffective({ events }: TimelineBuilder, time: number, action: Acti
   if (event?.action !== undefined) events[at] = { ...event, fault: false, action: { ...event.action, variant: 'absent' } };
 }
 
-function beginSegment(state: TimelineBuilder, member: number, time: number, term: number, role: LaneSegment['role']): void {
+function beginSegment(
+  state: TimelineBuilder,
+  member: number,
+  time: number,
+  term: number,
+  role: LaneSegment['role'],
+  stopKind: StopKind = {},
+): void {
   const at = state.current[member - 1] ?? -1;
   const before = state.segments[at];
   if (before !== undefined) {
     if (before.role === 'leader') endLeadership(state, before, time);
     if (before.from === time) {
-      state.segments[at] = { ...before, term, role };
+      state.segments[at] = { member, from: time, to: before.to, term, role, ...stopKind };
       return;
     }
     state.segments[at] = { ...before, to: time };
   }
   state.current[member - 1] = state.segments.length;
-  state.segments.push({ member, from: time, to: Number.POSITIVE_INFINITY, term, role });
+  state.segments.push({ member, from: time, to: Number.POSITIVE_INFINITY, term, role, ...stopKind });
 }
 
 function endLeadership({ bands }: TimelineBuilder, { member, term }: LaneSegment, time: number): void {

@@ -166,7 +166,7 @@ export const legend = {
       'Truncation, snapshot',
       'Crossed out: conflicting entries were deleted. A hexagon: a snapshot was installed, or the log compacted.',
     ),
-    fault: row('Fault', 'A red band covers the affected lanes while a fault lasts. A red cross is a crash.'),
+    fault: row('Fault', 'A red band covers the affected lanes while a fault lasts. A red cross is a crash or a shutdown.'),
     ticks: row('Folded events', 'Heartbeats, or events that are too close to draw. Red slashes are lost messages.'),
   },
   kinds: {

@@ -56,8 +56,8 @@ export const log = {
     candidate: 'candidate',
     preCandidate: 'pre-cand.',
   },
-  /** Chinese needs the cause, because its word for a member that is down also means a crash. */
-  down: (_stopLabel?: string): string => 'down',
+  /** It must fit the column of commit indexes. Chinese needs every cause, because its word for down also means a crash. */
+  down: (stopLabel?: string): string => (stopLabel === 'wiped' ? 'wiped' : 'down'),
   entry: {
     noop: (term: number) => `no-op entry from the new leader of term ${term}`,
     put: (key: string, value: string) => `put ${key} ${value}`,

@@ -53,6 +53,8 @@ export const timeline = {
   requestCount: (count: number) => `${count} requests`,
   outcomeCount: (count: number, outcome: string) => `${count} ${outcome}`,
   notOk: 'not OK',
+  /** A member that is down without having crashed. The Chinese word for down also means a crash. */
+  notRunning: 'down',
   absent: 'down or paused',
   merged: 'merged: zoom in',
   moreActions: (count: number) => `${count} events`,

@@ -1,5 +1,6 @@
 /** Defines `Timeline`, the overview of a whole run. Members are identified by ordinal; times are virtual µs. */
 import type { Action } from '../../sim/index.ts';
+import type { StopKind } from './callPhase.ts';
 import type { ActionDescription } from './faultTypes.ts';
 import type { Role } from './frame.ts';
 
@@ -21,7 +22,7 @@ export interface TimelineEvent {
 }
 
 /** An interval in which a member had one role in one term. */
-export interface LaneSegment {
+export interface LaneSegment extends StopKind {
   readonly member: number;
   readonly from: number;
   /** The timeline's `live` for the current segment. */

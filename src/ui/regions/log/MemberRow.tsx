@@ -41,6 +41,7 @@ export function MemberRow(props: MemberRowProps) {
   const markAt = (at: number) => (markedCells[at + 1] ? 'continues' : 'ends');
   const markerX = !drawn.commit || row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
   const role = drawn.roles ? roleOf(row, messages.log) : '';
+  const downLabel = row.commitIndex === undefined && row.membership !== 'joining' && messages.log.down(row.stopLabel);
   return (
     <tr
       className={styles.row}
@@ -67,7 +68,7 @@ export function MemberRow(props: MemberRowProps) {
           <b data-mentioned={isMarked}>{row.name}</b>
           <LeaderIcon leaderMark={row.leaderMark} term={row.term} />
           {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
-          {phone && drawn.notes && (
+          {phone && drawn.notes && role !== downLabel && (
             <small className={styles.role} aria-hidden="true">
               {role}
             </small>
@@ -77,7 +78,7 @@ export function MemberRow(props: MemberRowProps) {
         {markers}
       </th>
       <td className={styles.commit} style={{ width: layout.commitWidth }} data-commit>
-        {row.commitIndex === undefined && row.membership !== 'joining' && messages.log.down(row.stopLabel)}
+        {downLabel}
         {row.commitIndex !== undefined && hasCommitIndexes && (
           <b className={styles.commitIndex}>
             {row.commitIndex}

@@ -21,7 +21,7 @@ export function diagramLabels(messages: Messages): DiagramLabels {
     lane: (lane) => (lane > 0 ? [memberName(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [messages.clientName(-lane)]),
     moreClients: texts.clients,
     term: messages.events.term,
-    role: (role) => texts.roles[role],
+    role: ({ role, isNoCrash }) => (isNoCrash ? messages.timeline.notRunning : texts.roles[role]),
     action(description) {
       const { label, active } = formatAction(messages, description);
       // The short label of a slow link does not say which link it is.

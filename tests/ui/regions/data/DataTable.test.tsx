@@ -14,7 +14,7 @@ import { openCluster } from '../headline/typedCluster.ts';
 const ShownKey = () => <output>{useShownKey()}</output>;
 
 /** Without a layout, the table has room for three keys. */
-async function open(isFreePlay = true) {
+async function open(isFreePlay = true, phone = false) {
   const cluster = openCluster(3, { boot: 'etcd' });
   const { run } = cluster;
   onTestFinished(run.dispose);
@@ -24,7 +24,7 @@ async function open(isFreePlay = true) {
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <ReplicatedLog isFreePlay={isFreePlay} />
+        <ReplicatedLog isFreePlay={isFreePlay} phone={phone} />
         <DataTable />
         <ShownKey />
       </AppProvider>,
@@ -75,6 +75,14 @@ test('a cell shows nothing that is pending, and says why a member has no value',
   await type('fault wipe 2');
   await type('put a 2', 0.2, 3);
   expect(rows()).toEqual(['a|down|wiped|1']);
+});
+
+test('a phone’s log says once why a member is not running', async () => {
+  const { type, texts } = await open(true, true);
+  await type('fault stop 1,2');
+  await type('fault wipe 2');
+  const wordsOf = (member: number) => texts(`[data-member-row="${member}"] small, [data-member-row="${member}"] [data-commit]`);
+  expect([wordsOf(1), wordsOf(2)]).toEqual([['down'], ['wiped']]);
 });
 
 test('a workload’s keys are only counted, until a command names one', async () => {

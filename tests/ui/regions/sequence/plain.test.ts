@@ -129,3 +129,14 @@ describe('the plain sequence diagram', () => {
     for (const word of words) expect(svg).toContain(word);
   });
 });
+
+it('does not use the Chinese word for a crash for a shutdown, with or without Details', async () => {
+  const run = await typedRun([
+    ['fault stop 1', 1],
+    ['fault shutdown 2', 2],
+  ]);
+  const labels = diagramLabels(zh);
+  const stopped = run.timeline().segments.filter(({ role }) => role === 'stopped');
+  expect(stopped.map(labels.role)).toEqual(['宕机', '未运行']);
+  expect(stopped.flatMap(labels.plain.role)).toEqual(['宕机', '未运行']);
+});

@@ -177,3 +177,12 @@ test('the scale shows the whole run until it is zoomed, and then follows the pla
   zoomBy(scale, 10, 600 * SECOND, 600 * SECOND);
   expect(updateSpan(scale, 0, 700 * SECOND)).toEqual({ from: 0, to: 700 * SECOND });
 });
+
+test('the Chinese word for a crash is not used for a shutdown', async () => {
+  const run = await typedRun([
+    ['fault stop 1', 1],
+    ['fault shutdown 2', 4],
+  ]);
+  const words = layoutOf(summaryOf(run), LANGUAGES[1]).labels.flatMap(({ text }) => text.match(/^(宕机|未运行)/)?.[0] ?? []);
+  expect(words).toEqual(['宕机', '未运行']);
+});

@@ -75,7 +75,7 @@ function layoutSegments(context: LayoutContext, { y, name }: LaneRow, segments: 
       firstTerm = term;
     }
     if (isFirst && role === 'follower') continue;
-    const roleText = labels.role(role);
+    const roleText = labels.role(segment);
     const termText = labels.term(term);
     const withTerm = role === 'follower' ? [termText, String(term)] : [`${roleText} · ${termText}`, roleText, String(term)];
     context.labelRequests.push({

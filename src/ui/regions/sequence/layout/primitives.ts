@@ -34,7 +34,7 @@ export interface DiagramLabels {
   lane(lane: Lane): readonly string[];
   moreClients(count: number): string;
   term(term: number): string;
-  role(role: LaneSegment['role']): string;
+  role(segment: LaneSegment): string;
   action(description: ActionDescription): readonly string[];
   event(event: SequenceEvent): readonly string[];
   /** @param name of a message; may be empty */

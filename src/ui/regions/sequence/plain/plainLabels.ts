@@ -18,8 +18,8 @@ export function plainLabels(messages: Messages, detailed: EventLabels): PlainLab
       return [name, shortPhases[phase] ?? name];
     },
     repair: ({ type, members }) => [texts.repairs[type](members.map(memberName)), texts.shortRepairs[type]],
-    role({ role, term }) {
-      if (role === 'stopped') return [texts.down];
+    role({ role, term, isNoCrash }) {
+      if (role === 'stopped') return [isNoCrash ? messages.timeline.notRunning : texts.down];
       return role === 'preCandidate'
         ? [roles[role]]
         : [texts.withTerm(roles[role], term), withShortTerm(roles[role], term), roles[role]];

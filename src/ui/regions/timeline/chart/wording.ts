@@ -20,7 +20,7 @@ export function durationOf(texts: Texts, spans: readonly Span[], end: number): s
 /** @param firstTerm differs from the span's own where the span stands for several campaigns in a row */
 export function stateForms(texts: Texts, span: StateSpan, end: number, firstTerm = span.term): readonly string[] {
   const { state, term } = span;
-  const name = texts.states[state];
+  const name = state === 'stopped' && span.isNoCrash ? texts.notRunning : texts.states[state];
   if (state === 'removed') return [name];
   if (state === 'stopped' || state === 'paused' || state === 'blocked')
     return [texts.detailed(name, durationOf(texts, [span], end)), name];
