@@ -49,6 +49,7 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await expect(chart.locator('[data-lane]')).toContainText('1 event received');
     await expect(keys).toContainText(NAMES);
     await expect(chart.locator('[data-prefix]')).toHaveText('/cron/jobs/');
+    // All seven keys are in view, so each revision has a change, and needs the width of a label.
     await expect(chart.locator('[data-column] b')).toContainText(['6', '7', '8', '9']);
     await expect.poll(() => unreadableTexts(chart, 16)).toEqual([]);
     await divider(page, 'column').press('End');
@@ -171,4 +172,23 @@ test('the Store’s chart is readable, and works by keyboard, wheel and pointer'
     await store.evaluate(({ style }) => style.setProperty('max-height', '248px')); // as below a lesson's question
     await expect.poll(async () => (await page.evaluate(findTextDefects)).join('\n')).not.toMatch(/overlapping.* in store/);
   });
+});
+
+test('a read is not filled like a write, and its result stays in view while a version is selected', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page);
+  await openView(page, 'store');
+  const chart = page.locator('[data-chart]');
+  const fillOf = (emphasis: string) =>
+    chart.locator(`[data-emphasis="${emphasis}"]`).evaluate((bar) => getComputedStyle(bar).getPropertyValue('--fill'));
+  for (const key of 'abcdefgh') await runLine(page, `put ${key} 1`);
+  const written = await fillOf('written');
+  await runLine(page, 'get h');
+  expect.soft(await fillOf('read')).not.toBe(written);
+
+  await chart.locator('[data-emphasis="read"]').click();
+  await expect(page.getByText('create_revision')).toBeVisible();
+  await expect(chart.locator('[data-request]')).toBeInViewport({ ratio: 0.98 });
+  const [bar, label] = await Promise.all([boxOf(chart.locator('[data-emphasis="read"]')), boxOf(chart.locator('[data-request]'))]);
+  expect(bar.y + bar.height).toBeLessThanOrEqual(label.y + 1);
 });

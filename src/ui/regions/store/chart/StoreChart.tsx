@@ -74,7 +74,7 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
     if (selectedBar && !row?.bars.some(({ from }) => from === selectedBar.modRevision)) props.onSelectionOutOfView?.(selectedBar);
   }, [selectedBar, space]);
 
-  useRevealSelectedBar(box, selectedBar && JSON.stringify([selectedBar, data?.firstRow]));
+  useRevealSelectedBar(box, footer, selectedBar && JSON.stringify([selectedBar, data?.firstRow]));
 
   // A watch is drawn as its lane.
   const request = data?.watches.some(({ call }) => call === data.request?.call) ? undefined : data?.request;
@@ -121,7 +121,12 @@ export const StoreChart = memo(function StoreChart(props: StoreChartProps) {
           </div>
         </>
       )}
-      <div ref={footer} className={styles.footer} data-lanes-first={Boolean(drawn.prompt && data?.watches.length) || undefined}>
+      <div
+        ref={footer}
+        className={styles.footer}
+        data-is-sticky={(selectedBar !== undefined && space.isFooterSticky) || undefined}
+        data-lanes-first={Boolean(drawn.prompt && data?.watches.length) || undefined}
+      >
         {layout && request && (
           <RequestLabel
             request={request}

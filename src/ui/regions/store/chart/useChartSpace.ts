@@ -12,10 +12,14 @@ export interface MeasuredSpace extends ChartSpace {
   /** The size of an em, px. */
   readonly font: number;
   readonly maxLanes: number;
+  /** The footer is low enough to stay in view while the rows scroll. */
+  readonly isFooterSticky: boolean;
 }
 
 /** The chart's height for each watch lane that it shows, em. */
 const HEIGHT_PER_LANE = 7.5;
+/** The share of the chart's height that a sticky footer may cover. */
+const MAX_STICKY_SHARE = 1 / 3;
 
 /** The sizes of the chart's box and its footer, and of two tokens; px. */
 interface Measured {
@@ -26,7 +30,7 @@ interface Measured {
   readonly hit: number;
 }
 
-const UNMEASURED: MeasuredSpace = { width: 52, height: 20, font: 12, maxLanes: 2 };
+const UNMEASURED: MeasuredSpace = { width: 52, height: 20, font: 12, maxLanes: 2, isFooterSticky: false };
 
 export function useChartSpace(
   box: RefObject<HTMLElement | null>,
@@ -64,6 +68,7 @@ export function useChartSpace(
       minRowHeight: (hit * 0.6) / font,
       font,
       maxLanes: Math.max(1, Math.floor(height / font / HEIGHT_PER_LANE)),
+      isFooterSticky: footerHeight < height * MAX_STICKY_SHARE,
     };
   }, [measured, minWidth, minHeight, maxScale, fitsContent]);
 }
