@@ -10,6 +10,7 @@ import {
   advanceUntilAnswered,
   inPage,
   leaderOf,
+  openPage,
   openUnseeded,
   prompt,
   ready,
@@ -24,6 +25,7 @@ import {
   chooseMenuItem,
   closeConsole,
   newSessionButton,
+  openConsole,
   openFromCatalog,
   openSideConsoles,
   whenAutosaving,
@@ -176,4 +178,21 @@ test('with two consoles, a failed command shows its whole hint', async ({ page }
     await page.getByRole('button', { name: 'Start with an example' }).waitFor();
     await expect(page.locator('[data-grid]')).toHaveCSS('grid-template-columns', '0px 213px 320px 0px');
   });
+});
+
+test('crowded tabs keep their client’s number, and a phone shows three of them', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openPage(page);
+  await typeLine(page, 'watch a');
+  await advanceBy(page, SECOND / 10);
+  await inPage(page, (run) =>
+    run.act({ type: 'cut', cause: 'hand', links: [1, 2, 3, 5].flatMap((other) => [[4, other] as const, [other, 4] as const]) }),
+  );
+  await advanceBy(page, SECOND / 10);
+  await openConsole(page);
+  await openSideConsoles(page);
+  for (const client of [1, 2, 3]) {
+    await expect(sessionTab(page, client)).toHaveAccessibleName(new RegExp(`^#${client} n\\d`));
+    await expect(sessionTab(page, client)).toBeInViewport({ ratio: 0.98 });
+  }
 });

@@ -95,7 +95,7 @@ export function SessionTabs(props: SessionTabsProps) {
               }}
               onKeyDown={onKeyDown}
             >
-              <span>
+              <span className={styles.name} data-short-client={`#${tab.client} `}>
                 <span className={styles.client}>{client}</span>
                 {member}
                 {summary?.side !== undefined && (
