@@ -7,8 +7,16 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, boxOf, inPage, openPage, runLine, SECOND, typeLine } from './helpers.ts';
-import { chooseInMemberMenu, maximizeButton, openConsole, openView, phoneTab, viewContent } from './navigation.ts';
+import { advanceBy, advanceUntil, boxOf, inPage, openPage, pause, replacing, runLine, SECOND, typeLine } from './helpers.ts';
+import {
+  chooseClusterSize,
+  chooseInMemberMenu,
+  maximizeButton,
+  openConsole,
+  openView,
+  phoneTab,
+  viewContent,
+} from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 const table = (page: Page) => page.getByRole('grid', { name: 'Data on each member' });
@@ -116,4 +124,21 @@ test.describe('with motion', () => {
     });
     await expect(page.locator('[data-just-changed]:not([hidden])')).toHaveCount(0);
   });
+});
+
+test('with seven members on a projector, the header says that a column is old, and its cells are whole', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true });
+  await replacing(page, () => chooseClusterSize(page, 7));
+  await pause(page);
+  for (const line of ['put a etcd', 'put b 1', 'put c 1', 'fault isolate 7', 'put a raft', 'put city Oslo']) {
+    await advanceBy(page, 3 * SECOND);
+    await typeLine(page, line);
+  }
+  await advanceBy(page, 3 * SECOND);
+  const old = table(page).locator('[data-old] > :is(code, small)');
+  await expect(old).toHaveText(['etcd', 'no key']);
+  expect(await old.evaluateAll((texts) => texts.filter((text) => text.scrollWidth > text.clientWidth).length)).toBe(0);
+  await expect(table(page).getByRole('columnheader').last()).toContainText('n7 old');
+  await expect(table(page).getByRole('button', { name: 'a on n7: etcd, old' })).toBeVisible();
 });

@@ -9,6 +9,8 @@ export const data = {
   noKey: 'no key',
   /** The member lacks a key that another member has. */
   missing: 'missing',
+  /** The same in a narrow cell, below a header that says "old". */
+  missingShort: 'no key',
   states: { wiped: 'wiped', notStarted: 'not started' },
   /** Counts the keys without a row. It must fit above the keys. */
   otherKeys(count: number, differing: number | undefined): string {

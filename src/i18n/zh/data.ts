@@ -7,6 +7,7 @@ export const data: typeof english = {
   empty: '当前没有 key。put 写入的 key 会显示在这里。',
   noKey: '无此 key',
   missing: '缺失',
+  missingShort: '缺失',
   states: { wiped: '已清空', notStarted: '未启动' },
   otherKeys(count, differing) {
     if (differing === undefined) return `另有 ${count} 个 key`;

@@ -14,6 +14,8 @@ interface DataRowProps {
   readonly position: number;
   readonly columns: readonly DataColumn[];
   readonly keyChars: number;
+  /** The cells are too narrow to say that they are old, so their column's header does. */
+  readonly isCompact: boolean;
   /** The column that has the table's tab stop, if this row has it. */
   readonly tabStop: number | undefined;
   readonly animates: boolean;
@@ -23,7 +25,16 @@ interface DataRowProps {
 /** The key of a lock or an election ends in a lease ID, so its name is at its start. */
 const LOCK_KEY = /\/[0-9a-f]{12,16}$/;
 
-export const DataRow = memo(function DataRow({ row, position, columns, keyChars, tabStop, animates, onFocus }: DataRowProps) {
+export const DataRow = memo(function DataRow({
+  row,
+  position,
+  columns,
+  keyChars,
+  isCompact,
+  tabStop,
+  animates,
+  onFocus,
+}: DataRowProps) {
   const app = useApp();
   const messages = useMessages();
   const key = replaceControlChars(row.key);
@@ -38,6 +49,8 @@ export const DataRow = memo(function DataRow({ row, position, columns, keyChars,
         const cell = row.cells[at];
         const { value, note } = wordsOf(messages, column, cell);
         const label = messages.data.cell(key, column.name, [value, note].filter(Boolean).join(messages.stage.comma));
+        const compactNote = value === '' ? messages.data.missingShort : '';
+        const shownNote = isCompact && cell?.isOld ? compactNote : note;
         return (
           <td key={column.member} className={styles.cell} data-walled={column.isWalled || undefined}>
             <button
@@ -52,7 +65,7 @@ export const DataRow = memo(function DataRow({ row, position, columns, keyChars,
               onClick={() => showKeyInStore(app, column.member, row.key)}
             >
               {value !== '' && <code translate="no">{value}</code>}
-              {note !== '' && <small>{note}</small>}
+              {shownNote !== '' && <small>{shownNote}</small>}
               {cell !== undefined && <ChangeMark key={row.key} value={cell.index} animates={animates} />}
             </button>
           </td>

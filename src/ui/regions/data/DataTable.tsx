@@ -31,7 +31,7 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   const messages = useMessages().data;
   const box = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
-  const { maxRows, isWide } = useTableRoom(box);
+  const { maxRows, isWide, maxFullColumns } = useTableRoom(box);
   const exampleCalls = useExampleCalls();
   const select = useCallback(
     (frame: Frame) => dataTable(frame, maxRows, keyInQuestion(frame, false, exampleCalls)),
@@ -42,6 +42,8 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   const keyChars = isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow'];
   // The values get the room that neither the keys nor the count of other keys need.
   const hasShortKeys = data.otherKeys === 0 && rows.every(({ key }) => columnCount(key) <= KEY_CHARS.short);
+  // A touch cell has a second line for its word.
+  const isCompact = !isTouch && columns.length > maxFullColumns;
   const animates = useAnimatesChanges();
   const [active, setActive] = useState({ row: 0, column: 0 });
   const tabStop = { row: clampPosition(active.row, rows.length), column: clampPosition(active.column, columns.length) };
@@ -71,8 +73,8 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
         <thead>
           <tr className={styles.row}>
             <Heading otherKeys={data.otherKeys} differingOtherKeys={data.differingOtherKeys} isWide={isWide} />
-            {columns.map((column) => (
-              <MemberHeader key={column.member} column={column} />
+            {columns.map((column, at) => (
+              <MemberHeader key={column.member} column={column} saysOld={isCompact && rows.some(({ cells }) => cells[at]?.isOld)} />
             ))}
           </tr>
         </thead>
@@ -85,6 +87,7 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
               position={at}
               columns={columns}
               keyChars={keyChars}
+              isCompact={isCompact}
               tabStop={at === tabStop.row ? tabStop.column : undefined}
               animates={animates}
               onFocus={onFocus}
@@ -114,11 +117,12 @@ function Heading({ otherKeys, differingOtherKeys, isWide }: HeadingProps) {
   );
 }
 
-function MemberHeader({ column }: { readonly column: DataColumn }) {
+function MemberHeader({ column, saysOld }: { readonly column: DataColumn; readonly saysOld: boolean }) {
   const { stage } = useMessages();
   return (
     <th scope="col" className={styles.member} data-state={column.state} data-walled={column.isWalled || undefined}>
       {column.name}
+      {saysOld && <small aria-hidden="true"> {stage.oldValue}</small>}
       {column.group !== '' && <span className="visually-hidden">{stage.comma + stage.group(column.group)}</span>}
     </th>
   );

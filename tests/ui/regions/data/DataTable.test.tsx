@@ -14,7 +14,7 @@ import { openCluster } from '../headline/typedCluster.ts';
 const ShownKey = () => <output>{useShownKey()}</output>;
 
 /** Without a layout, the table has room for three keys. */
-async function open(isFreePlay = true, phone = false) {
+async function open(isFreePlay = true, form?: 'touch') {
   const cluster = openCluster(3, { boot: 'etcd' });
   const { run } = cluster;
   onTestFinished(run.dispose);
@@ -24,7 +24,7 @@ async function open(isFreePlay = true, phone = false) {
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <ReplicatedLog isFreePlay={isFreePlay} phone={phone} />
+        <ReplicatedLog isFreePlay={isFreePlay} {...(form && { form })} />
         <DataTable />
         <ShownKey />
       </AppProvider>,
@@ -78,7 +78,7 @@ test('a cell shows nothing that is pending, and says why a member has no value',
 });
 
 test('a phone’s log says once why a member is not running', async () => {
-  const { type, texts } = await open(true, true);
+  const { type, texts } = await open(true, 'touch');
   await type('fault stop 1,2');
   await type('fault wipe 2');
   const wordsOf = (member: number) => texts(`[data-member-row="${member}"] small, [data-member-row="${member}"] [data-commit]`);
