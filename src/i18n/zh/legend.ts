@@ -122,7 +122,7 @@ export const legend: typeof english = {
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],
   },
   sequence: {
-    lanes: ['泳道', '粗线是 Leader，细线是 Follower，虚线表示未运行。颜色表示任期。'],
+    lanes: ['泳道', '粗线是 Leader，细线是 Follower，虚线表示没有在运行。颜色表示任期。'],
     campaign: ['竞选', '双线是 PreCandidate，带格的线是 Candidate。'],
     role: ['角色变化、拒绝', '圆点：角色、任期、投票或 Leader 变了。叉号：拒绝投票，或客户端不再等待。'],
     persist: ['追加、落盘', '虚线框：条目已追加到内存。浅色：已 fsync 到磁盘。'],

@@ -137,6 +137,6 @@ it('does not use the Chinese word for a crash for a shutdown, with or without De
   ]);
   const labels = diagramLabels(zh);
   const stopped = run.timeline().segments.filter(({ role }) => role === 'stopped');
-  expect(stopped.map(labels.role)).toEqual(['宕机', '未运行']);
-  expect(stopped.flatMap(labels.plain.role)).toEqual(['宕机', '未运行']);
+  expect(stopped.map(labels.role)).toEqual(['宕机', '没有在运行']);
+  expect(stopped.flatMap(labels.plain.role)).toEqual(['宕机', '没有在运行']);
 });

@@ -183,6 +183,6 @@ test('the Chinese word for a crash is not used for a shutdown', async () => {
     ['fault stop 1', 1],
     ['fault shutdown 2', 4],
   ]);
-  const words = layoutOf(summaryOf(run), LANGUAGES[1]).labels.flatMap(({ text }) => text.match(/^(宕机|未运行)/)?.[0] ?? []);
-  expect(words).toEqual(['宕机', '未运行']);
+  const words = layoutOf(summaryOf(run), LANGUAGES[1]).labels.flatMap(({ text }) => text.match(/^(宕机|没有在运行)/)?.[0] ?? []);
+  expect(words).toEqual(['宕机', '没有在运行']);
 });
