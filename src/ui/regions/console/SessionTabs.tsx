@@ -26,8 +26,8 @@ export function SessionTabs(props: SessionTabsProps) {
   const hasMenu = isOpen || !isTouch || !isFirstVisit || tabs.some(isUsed);
   const clientName = useClientName();
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
-  const hasProgramLabel = shown.some((tab) => tab.client !== active && latestProgram(tab) !== undefined);
-  const isCrowded = hasProgramLabel || (isTouch && shown.length > 1);
+  const hasProgramLabel = (tab: ConsoleTab): boolean => tab.client !== active && latestProgram(tab) !== undefined;
+  const isCrowded = shown.some(hasProgramLabel) || (isTouch && shown.length > 1);
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
@@ -76,6 +76,7 @@ export function SessionTabs(props: SessionTabsProps) {
             key={tab.client}
             className={styles.tab}
             data-active={isActive || undefined}
+            data-has-program={hasProgramLabel(tab) || undefined}
             data-has-side={summary?.side !== undefined || undefined}
           >
             <button
