@@ -10,7 +10,8 @@ export interface Edit {
 
 /** A deliberate bug, made of one or more edits. */
 export interface Mutant {
-  /** Says what the bug is, and identifies the mutant within its group. */
+  /** Identifies the mutant within its group, such as `17`. Variants of one bug add letters, as in `3a`. */
+  readonly number: string;
   readonly description: string;
   readonly edits: readonly Edit[];
 }
@@ -18,8 +19,15 @@ export interface Mutant {
 const ENGINE = 'src/engine/raft';
 
 /** Defines a mutant with one edit in an engine file; create further edits with {@link edit}. */
-export function mutant(description: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mutant {
-  return { description, edits: [edit(file, find, replace), ...more] };
+export function mutant(
+  number: string,
+  description: string,
+  file: string,
+  find: string,
+  replace: string,
+  ...more: readonly Edit[]
+): Mutant {
+  return { number, description, edits: [edit(file, find, replace), ...more] };
 }
 
 export function edit(file: string, find: string, replace: string): Edit {

@@ -58,7 +58,7 @@ export function randomMutants(
     const [site] = sites.splice(randomInt(sites.length), 1);
     if (site === undefined) break;
     const text = sources.get(site.file) ?? '';
-    mutants.push({ description: describe(text, site), edits: [editOf(text, site)] });
+    mutants.push({ number: String(mutants.length + 1), description: describe(text, site), edits: [editOf(text, site)] });
   }
   return mutants;
 }

@@ -2,19 +2,18 @@
  * Mutation testing of the Raft engine: applies one mutant at a time to a copy of the tree and runs the engine's tests there. The
  * mutants are typical Raft implementation bugs, plus random ones. Results are in docs/dev/mutation.md.
  *
- *     npm run mutate                      # all mutants
- *     npm run mutate -- drawn pre-vote    # those whose name contains one of these
- *     npm run mutate -- --list            # lists them; fails if one no longer matches the source
+ *     npm run mutate                                  # all mutants
+ *     npm run mutate -- caught-upstream drawn/17      # those whose id starts with one of these
+ *     npm run mutate -- --list                        # lists them; fails if one no longer matches the source
  */
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { applyEdit, type Mutant } from './mutant.ts';
-import { CAUGHT_UPSTREAM } from './mutantsCaughtUpstream.ts';
-import { MISSED_UPSTREAM } from './mutantsMissedUpstream.ts';
+import { applyEdit } from './mutant.ts';
 import { randomMutants } from './randomMutants.ts';
+import { allMutants, GROUPS, type GroupedMutant, selectMutants } from './selectMutants.ts';
 
 const ENGINE = 'src/engine/raft';
 /** The files that are copied. Upstream's test data is not among them, so only this repository's tests can catch a mutant. */
@@ -41,15 +40,6 @@ const TIMEOUT_FACTOR = 4;
 
 type Verdict = 'caught' | 'caught: endless' | 'survived';
 
-const GROUPS = ['caught-upstream', 'missed-upstream', 'drawn'] as const;
-type Group = (typeof GROUPS)[number];
-
-interface NamedMutant extends Mutant {
-  readonly group: Group;
-  /** The group and the description. */
-  readonly name: string;
-}
-
 const { values: options, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
@@ -63,22 +53,23 @@ const { values: options, positionals: wanted } = parseArgs({
 /** The sources as of startup, in case the checkout changes during the run. */
 const originals = new Map<string, string>();
 const mutants = collect();
-if (options.list) for (const { name } of mutants) console.info(name);
+if (options.list) for (const one of mutants) console.info(describe(one));
 else process.exitCode = await run();
 
-function collect(): readonly NamedMutant[] {
+function collect(): readonly GroupedMutant[] {
   const drawn = randomMutants(engineSources(), Number(options.drawn), generator(Number(options.seed)));
-  const byGroup = { 'caught-upstream': CAUGHT_UPSTREAM, 'missed-upstream': MISSED_UPSTREAM, drawn };
-  const all = GROUPS.flatMap((group) => byGroup[group].map((one) => ({ ...one, group, name: `${group}: ${one.description}` })));
+  const all = allMutants(drawn);
   // Validates every mutant, selected or not: one that no longer matches the source tests nothing.
   for (const one of all) mutate(one);
-  const unmatched = wanted.find((part) => !all.some(({ name }) => name.includes(part)));
-  if (unmatched !== undefined) throw new Error(`no mutant's name contains "${unmatched}"; --list prints the names`);
-  return wanted.length === 0 ? all : all.filter(({ name }) => wanted.some((part) => name.includes(part)));
+  return selectMutants(all, wanted);
+}
+
+function describe({ id, description }: GroupedMutant): string {
+  return `${id.padEnd(20)} ${description}`;
 }
 
 async function run(): Promise<number> {
-  const survivors: NamedMutant[] = [];
+  const survivors: GroupedMutant[] = [];
   const queue = [...mutants];
   const work = async () => {
     const tree = copyTree();
@@ -90,7 +81,7 @@ async function run(): Promise<number> {
       for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
         const verdict = await testMutant(tree, one, limitMs);
         if (verdict === 'survived') survivors.push(one);
-        console.info(`${verdict.padEnd(16)} ${one.name}`);
+        console.info(`${verdict.padEnd(16)} ${describe(one)}`);
       }
     } finally {
       rmSync(tree, { recursive: true, force: true });
@@ -106,7 +97,7 @@ async function run(): Promise<number> {
   return survivors.every(({ group }) => group === 'drawn') ? 0 : 1;
 }
 
-async function testMutant(tree: string, one: Mutant, limitMs: number): Promise<Verdict> {
+async function testMutant(tree: string, one: GroupedMutant, limitMs: number): Promise<Verdict> {
   const mutated = mutate(one);
   for (const [file, text] of mutated) writeFileSync(join(tree, file), text);
   try {
@@ -123,13 +114,13 @@ function original(file: string): string {
 }
 
 /** @returns the mutated text of each changed file */
-function mutate({ description, edits }: Mutant): ReadonlyMap<string, string> {
+function mutate({ id, edits }: GroupedMutant): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const one of edits) {
     try {
       texts.set(one.file, applyEdit(texts.get(one.file) ?? original(one.file), one));
     } catch (error) {
-      throw new Error(`"${description}" no longer matches the source`, { cause: error });
+      throw new Error(`${id} no longer matches the source`, { cause: error });
     }
   }
   return texts;

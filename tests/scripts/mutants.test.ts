@@ -2,22 +2,29 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { applyEdit } from '../../scripts/mutate/mutant.ts';
-import { CAUGHT_UPSTREAM } from '../../scripts/mutate/mutantsCaughtUpstream.ts';
-import { MISSED_UPSTREAM } from '../../scripts/mutate/mutantsMissedUpstream.ts';
+import { allMutants, selectMutants } from '../../scripts/mutate/selectMutants.ts';
 
 test('every mutant applies to the source', () => {
-  for (const { description, edits } of [...CAUGHT_UPSTREAM, ...MISSED_UPSTREAM]) {
+  for (const { id, edits } of allMutants([])) {
     const texts = new Map<string, string>();
     for (const edit of edits) {
       const apply = () => texts.set(edit.file, applyEdit(texts.get(edit.file) ?? readFileSync(edit.file, 'utf8'), edit));
-      expect.soft(apply, description).not.toThrow();
+      expect.soft(apply, id).not.toThrow();
     }
   }
 });
 
-test('a description identifies its mutant within the group', () => {
-  for (const group of [CAUGHT_UPSTREAM, MISSED_UPSTREAM]) {
-    const descriptions = group.map(({ description }) => description);
-    expect(descriptions).toEqual([...new Set(descriptions)]);
-  }
+test('the ids are unique', () => {
+  const ids = allMutants([]).map(({ id }) => id);
+  expect(ids).toEqual([...new Set(ids)]);
+});
+
+test('a prefix selects mutants by the present or the former name of their group', () => {
+  const all = allMutants(['5', '6', '50'].map((number) => ({ number, description: '', edits: [] })));
+  const select = (...prefixes: string[]) => selectMutants(all, prefixes).map(({ id }) => id);
+  expect(select('9.1/3', 'drawn/5')).toEqual(expect.arrayContaining(['caught-upstream/3a', 'drawn/5', 'drawn/50']));
+  expect(select('9.2/24')).toHaveLength(30);
+  expect(select('9.2/24')).toEqual(select('missed-upstream/24'));
+  expect(select('9')).toEqual(select('caught-upstream', 'missed-upstream'));
+  expect(() => select('9.3')).toThrow('9.3');
 });
