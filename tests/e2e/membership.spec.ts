@@ -20,6 +20,7 @@ import {
   openPage,
   pause,
   prompt,
+  ready,
   runLine,
   SECOND,
   stageMember,
@@ -27,6 +28,7 @@ import {
 } from './helpers.ts';
 import {
   chooseInMemberMenu,
+  chooseMenuItem,
   closeConsole,
   endpointButton,
   memberMenuItem,
@@ -62,18 +64,10 @@ test(
     await openPage(page);
     await advanceUntilAnswered(page);
     const { leader, term } = await leaderOf(page);
-    // Too early, so etcd rejects it.
     await openMemberMenu(page, leader);
     const add = await memberMenuItem(page, 'Add a learner');
     await expect(add).toContainText('Available from 00:05.');
-    await add.click();
-    await advanceBy(page, SECOND / 4);
-    const refusal = page.getByText('Rejected: etcdserver: unhealthy cluster. Retry at 00:05.');
-    await expect(refusal).toBeVisible();
-    expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
     await test.step('no row moves when the note goes', async () => {
-      await openMemberMenu(page, leader);
-      await expect(await memberMenuItem(page, 'Add a learner')).toContainText('Available from');
       const boxes = () => page.getByRole('menuitem').evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().toJSON()));
       await add.hover();
       const before = await boxes();
@@ -216,4 +210,14 @@ test('a session whose member was removed says so, and offers another member', as
   await reconnectButton.click();
   await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2]$/);
   expect(await runLine(page, 'put a 1')).toEqual(['OK']);
+});
+
+test('Add a voter succeeds at once after a reset', async ({ page }) => {
+  await openPage(page);
+  await chooseMenuItem(page, 'cluster', 'reset');
+  await ready(page);
+  await chooseMenuItem(page, 'cluster', 'addMember');
+  await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(HEALTHY);
+  await advanceBy(page, SECOND);
+  await expect(stageMember(page, 6)).toBeVisible();
 });

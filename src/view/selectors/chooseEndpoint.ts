@@ -35,7 +35,7 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
     return anyLeader === current ? undefined : anyLeader;
   }
   const running = frame.members.filter((one) => one.isVoter && one.health === 'up' && !isPaused(frame, one.ordinal));
-  const serving = running.filter((one) => (leader === undefined ? canLead(frame, one) : reaches(frame, one, leader)));
+  const serving = running.filter((one) => canServe(frame, one, leader));
   const acceptsAt = (one: MemberFrame) =>
     Math.max(exactTime(frame), memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY);
   const best = [...(serving.length > 0 ? serving : running)].sort(
@@ -49,10 +49,15 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestRequir
 /** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
 export function reconfigAllowedAt(frame: Frame, need: RequestRequirement): number | undefined {
   const leader = leaderWithQuorum(frame);
-  if (leader === undefined || hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
-  const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
+  if (hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
+  const serving = frame.members.filter((one) => one.isVoter && canServe(frame, one, leader));
   const allowedAt = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
   return !hasPassed(frame, allowedAt) && Number.isFinite(allowedAt) ? allowedAt : undefined;
+}
+
+/** Whether a member reaches the leader or, until there is one, could be elected. */
+function canServe(frame: Frame, member: MemberFrame, leader: MemberFrame | undefined): boolean {
+  return leader === undefined ? canLead(frame, member) : reaches(frame, member, leader);
 }
 
 /** On a slow link the handshake takes longer than `MIN_CONNECTED_TIME` allows for. */

@@ -1,6 +1,6 @@
 /**
  * Actions that send etcd requests (put, membership changes, leadership transfer). Where etcdctl has a command for one, it runs in
- * the console, against a member that can answer.
+ * the console, against a member that can answer. Unlike a typed command, a membership change waits until etcd accepts it.
  */
 
 import { formatHex, type Id64, memberName } from '../../../base/index.ts';
@@ -93,6 +93,33 @@ export function createClusterRequests({
     );
   }
 
+  /** The run whose clock is advancing for a membership change. */
+  let advancing: Run | undefined;
+
+  /** etcd refuses a membership change until a quorum has been connected for five seconds, so the clock first advances that far. */
+  function whenAccepted(need: RequestRequirement, change: () => void): void {
+    const currentRun = run();
+    // A second press would repeat the change.
+    if (advancing === currentRun) return;
+    const { playing } = currentRun.state();
+    const allowedAt = () => reconfigAllowedAt(frameAfterPending(currentRun), need);
+    const hasStarted = currentRun.live() > 0;
+    async function advanceAndChange(): Promise<void> {
+      advancing = currentRun;
+      // The time is known only once the members have started, in the run's first instant.
+      if (!hasStarted) await currentRun.advanceTo(1);
+      await currentRun.advanceTo((allowedAt() ?? 0) + 1);
+      if (advancing === currentRun) advancing = undefined;
+      if (run() !== currentRun) return;
+      if (playing) currentRun.play();
+      change();
+    }
+    // A change that a challenge forbids must cost no time.
+    const isAllowed = pageState.getState().challengeActions?.allowed.includes('member') ?? true;
+    if (!isAllowed || (hasStarted && allowedAt() === undefined)) change();
+    else void advanceAndChange();
+  }
+
   /** Returns a function that tells whether the run's guard has refused an action since. The guard has then shown its own toast. */
   function watchGuard(): () => boolean {
     const currentRun = run();
@@ -141,6 +168,32 @@ export function createClusterRequests({
     scheduler.wake();
   }
 
+  /** etcdctl has no command for this request. */
+  function sendReplacement(member: number, slot: number): void {
+    withMember(member, (id, others) => {
+      const need: RequestRequirement = { type: 'replace', member };
+      const endpoints = [...bestEndpointsFor(need), ...others];
+      const before = run().state().waiting;
+      const isForbidden = watchGuard();
+      const request = { type: 'memberReplace' as const, id, peerUrls: [`http://${memberName(slot)}:2380`] };
+      run()
+        .target(PAGE_CLIENT, 'user')
+        .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
+          if (outcome.ok || isForbidden()) return;
+          // etcd's error texts are in the console's chunk, which is not part of the first view.
+          const reason = await import('../../../console/index.ts').then(
+            ({ describeApiError }) => describeApiError(outcome.error).text,
+            () => outcome.error.code, // the chunk failed to load
+          );
+          showRefusal(reason, need);
+        });
+      if (isForbidden()) return;
+      const text: LocalizedText = (messages) => messages.chrome.replaced(memberName(member), memberName(slot));
+      recordIrreversible(text);
+      announce(before, text, undefined);
+    });
+  }
+
   return {
     putNext() {
       const line = nextPutLine(run(), pageState.getState().followedKey);
@@ -163,9 +216,9 @@ export function createClusterRequests({
         return;
       }
       const to = memberName(slot);
-      submit(`member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`, { type: 'add' }, (messages) =>
-        isLearner ? messages.chrome.addedLearner(to) : messages.chrome.addedMember(to),
-      );
+      const line = `member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`;
+      const text: LocalizedText = ({ chrome }) => (isLearner ? chrome.addedLearner(to) : chrome.addedMember(to));
+      whenAccepted({ type: 'add' }, () => submit(line, { type: 'add' }, text));
     },
     promote(member) {
       withId(member, (id) =>
@@ -173,9 +226,9 @@ export function createClusterRequests({
       );
     },
     remove(member) {
-      withId(member, (id) =>
-        submit(`member remove ${id}`, { type: 'remove', member }, (messages) => messages.chrome.removed(memberName(member))),
-      );
+      const need: RequestRequirement = { type: 'remove', member };
+      const text: LocalizedText = ({ chrome }) => chrome.removed(memberName(member));
+      whenAccepted(need, () => withId(member, (id) => submit(`member remove ${id}`, need, text)));
     },
     replace(member) {
       const slot = freeSlot(run().frame());
@@ -183,28 +236,7 @@ export function createClusterRequests({
         showError((messages) => messages.stage.reason.full);
         return;
       }
-      withMember(member, (id, others) => {
-        const need: RequestRequirement = { type: 'replace', member };
-        const endpoints = [...bestEndpointsFor(need), ...others];
-        const before = run().state().waiting;
-        const isForbidden = watchGuard();
-        const request = { type: 'memberReplace' as const, id, peerUrls: [`http://${memberName(slot)}:2380`] };
-        run()
-          .target(PAGE_CLIENT, 'user')
-          .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
-            if (outcome.ok || isForbidden()) return;
-            // etcd's error texts are in the console's chunk, which is not part of the first view.
-            const reason = await import('../../../console/index.ts').then(
-              ({ describeApiError }) => describeApiError(outcome.error).text,
-              () => outcome.error.code, // the chunk failed to load
-            );
-            showRefusal(reason, need);
-          });
-        if (isForbidden()) return;
-        const text: LocalizedText = (messages) => messages.chrome.replaced(memberName(member), memberName(slot));
-        recordIrreversible(text);
-        announce(before, text, undefined);
-      });
+      whenAccepted({ type: 'replace', member }, () => sendReplacement(member, slot));
     },
     transferLeadership(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.

@@ -9,7 +9,7 @@ import { Button, CloseButton } from '../../components/Button.tsx';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
+import { useFrame, useTimedFrame } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
@@ -59,16 +59,9 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   const allowedAt = useTimedFrame((frame) =>
     reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }),
   );
-  const run = useRun();
-  /** etcd would refuse the step before `allowedAt`, so the clock first goes there. */
-  async function perform(act: () => void): Promise<void> {
-    const { playing, atLive } = run.state();
-    if (allowedAt !== undefined && atLive) await run.advanceTo(allowedAt + 1).then(() => playing && run.play());
-    act();
-  }
   const button = (text: string, act: () => void): ReactNode => (
     <>
-      <Button onClick={() => void perform(act)}>{text}</Button>
+      <Button onClick={act}>{text}</Button>
       {allowedAt !== undefined && <span className={styles.secondary}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
     </>
   );
