@@ -152,6 +152,7 @@ function htmlPage(body: string, language: keyof typeof INDEXES, edition: Edition
 <meta charset="utf-8">
 ${edition.head}
 <meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="darkreader-lock">
 <title>${/<h1[^>]*>(.*?)<\/h1>/.exec(body)?.[1]} · etcdscope</title>
 </head>
 <body>

@@ -56,6 +56,7 @@ test('homework in one file', async ({ page }) => {
     await page.evaluate(() => localStorage.removeItem('etcdscope.assignments.1'));
     await page.goto(first.href);
     await expect(page.getByRole('heading', { name: TITLE })).toBeVisible();
+    await expect(page.locator('meta[name="darkreader-lock"]')).toHaveCount(1);
     expect(await page.locator('#editor-payload').textContent()).toBe('');
     await button(page, 'B No').click();
     await button(page, 'Submit answer').click();

@@ -34,6 +34,7 @@ test('the single file runs from disk with a worker per member, and requests noth
   await openUnseeded(page, href);
   await advanceBy(page, SECOND);
   await expectMemberWorkers(page, 5);
+  await expect(page.locator('meta[name="darkreader-lock"]')).toHaveCount(1);
 
   await test.step('a pipe works, and Node reaches the same trace', async () => {
     expect(await runLine(page, 'etcdctl put a 1 | tr A-Z a-z')).toContain('ok');

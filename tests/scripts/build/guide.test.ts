@@ -23,6 +23,7 @@ test('the help links to the built guides, whose links, anchors and pictures all 
   ] as const) {
     const html = String(files.get(guideUrl.replace(`${GUIDE_FOLDER}/`, '')));
     expect(html).toContain(`<html lang="${language}">`);
+    expect(html).toContain('<meta name="darkreader-lock">');
     expect(html).toContain(`content="default-src 'self'"`);
     for (const [doc, name] of TASK_PAGES.filter(([doc]) => doc.includes('zh-CN') === (language === 'zh-CN'))) {
       expect(html).toContain(`href="${name}"`);
