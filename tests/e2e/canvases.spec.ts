@@ -135,6 +135,53 @@ test('every canvas follows the pixel ratio while the run is paused', async ({ pa
   await expectToFollow('[data-legend-section]');
 });
 
+/** Blanks the canvases that were painted in this thread since the last call, as a lost context does, and counts them. */
+function loseContexts(): number {
+  const scope = globalThis as { painted?: Set<CanvasRenderingContext2D> };
+  if (scope.painted === undefined) {
+    const painted = new Set<CanvasRenderingContext2D>();
+    scope.painted = painted;
+    const { prototype } = globalThis.CanvasRenderingContext2D ?? OffscreenCanvasRenderingContext2D;
+    const { setTransform } = prototype;
+    prototype.setTransform = function (this: CanvasRenderingContext2D, ...values: unknown[]) {
+      painted.add(this);
+      Reflect.apply(setTransform, this, values);
+    };
+  }
+  const contexts = [...scope.painted].filter(({ canvas }) => canvas.isConnected !== false);
+  scope.painted.clear();
+  for (const context of contexts) context.reset();
+  for (const { canvas } of contexts) canvas.dispatchEvent(new Event('contextrestored'));
+  return contexts.length;
+}
+
+test('every canvas is painted again when its context is restored while the run is paused', async ({ page }) => {
+  await openPage(page);
+  const findPainter = () => page.workers().find((worker) => worker.url().includes('painter'));
+  await expect.poll(findPainter).toBeDefined();
+  await findPainter()?.evaluate(loseContexts);
+  await page.evaluate(loseContexts);
+  await inPage(page, (run) => run.act({ type: 'workload', rate: 5, reads: 0, keys: 1 }));
+  await advanceBy(page, 2 * SECOND);
+
+  /** Each round blanks only the canvases that the round before has made the page paint. */
+  async function expectRepaints(lose: () => Promise<number> | undefined, canvases: number): Promise<void> {
+    for (let round = 0; round < 4; round++) await expect.poll(lose).toBeGreaterThanOrEqual(canvases);
+  }
+
+  await expectRepaints(() => findPainter()?.evaluate(loseContexts), 1);
+  await expectRepaints(() => page.evaluate(loseContexts), 2);
+  for (const view of ['timeline', 'sequence', 'history'] as const) {
+    await openView(page, view);
+    await expect(page.locator(`[data-region="${view === 'timeline' ? 'lanes' : view}"] canvas[width]`).first()).toBeVisible();
+    await expectRepaints(() => page.evaluate(loseContexts), (await page.locator('canvas:visible').count()) - 1);
+  }
+  await pressShortcut(page, '?');
+  await page.locator('[data-legend-section="messages"] summary').click();
+  await expect(page.locator('[data-legend-section] canvas[width]').first()).toBeVisible();
+  await expectRepaints(() => page.evaluate(loseContexts), (await page.locator('canvas:visible').count()) - 1);
+});
+
 test("forced colours keep the fills of entries and quorum dots, in the system's theme", async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
   await openPage(page, { theme: 'light' });

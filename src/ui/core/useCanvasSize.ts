@@ -1,5 +1,5 @@
 /** Tracks the size and the pixel ratio that a painter passes to `prepareCanvas`. */
-import { type RefObject, useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
+import { type RefObject, useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useApp } from './appContext.tsx';
 import type { Scheduler } from './rendering/frameScheduler.ts';
 import { observeSizes } from './rendering/observeSizes.ts';
@@ -27,11 +27,28 @@ function subscribeToPixelRatio(scheduler: Scheduler, onChange: () => void): () =
   return () => subscription.abort();
 }
 
-/** The size is 0 until the element is laid out. Each change gives it a new identity, and calls the painters. */
+/**
+ * Counts the contexts that the browser has restored to the page's canvases, as after sleep. Such a canvas is blank, and must be
+ * painted again although its inputs are the same.
+ */
+export function useRestoredContexts(): number {
+  const [count, setCount] = useState(0);
+  useEffect(() => {
+    const onRestored = (): void => setCount((before) => before + 1);
+    // The event does not bubble.
+    window.addEventListener('contextrestored', onRestored, true);
+    return () => window.removeEventListener('contextrestored', onRestored, true);
+  }, []);
+  return count;
+}
+
+/** The size is 0 until the element is laid out. A change or a restored context gives it a new identity, and calls the painters. */
 export function useCanvasSize(element: RefObject<Element | null>): RefObject<CanvasSize> {
   const { scheduler } = useApp();
   const pixelRatio = usePixelRatio();
+  const restoredContexts = useRestoredContexts();
   const size = useRef({ width: 0, height: 0, pixelRatio });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observation reports the size at once
   useEffect(
     () =>
       observeSizes([element.current], ([entry]) => {
@@ -39,7 +56,7 @@ export function useCanvasSize(element: RefObject<Element | null>): RefObject<Can
         size.current = { width, height, pixelRatio };
         scheduler.invalidate();
       }),
-    [element, pixelRatio, scheduler],
+    [element, pixelRatio, restoredContexts, scheduler],
   );
   return size;
 }

@@ -5,7 +5,7 @@ import { usePainter } from '../../core/hooks.ts';
 import { createLatestCache } from '../../core/rendering/latestCache.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { usePixelRatio } from '../../core/useCanvasSize.ts';
+import { usePixelRatio, useRestoredContexts } from '../../core/useCanvasSize.ts';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import styles from './LegendSections.module.css';
 
@@ -17,8 +17,9 @@ export function CanvasSample({ draw }: { readonly draw: (pen: Pen, tokens: Token
   const { tokens } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const pixelRatio = usePixelRatio();
+  const restoredContexts = useRestoredContexts();
   const [ifChanged] = useState(createLatestCache<void>);
-  usePainter(() => ifChanged([tokens.version(), pixelRatio], paint));
+  usePainter(() => ifChanged([tokens.version(), pixelRatio, restoredContexts], paint));
 
   function paint(): void {
     const pen = prepareCanvas(canvas.current, { width: SIDE, height: SIDE, pixelRatio });

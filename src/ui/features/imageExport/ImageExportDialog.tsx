@@ -15,7 +15,7 @@ import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.t
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun } from '../../core/hooks.ts';
-import { usePixelRatio } from '../../core/useCanvasSize.ts';
+import { usePixelRatio, useRestoredContexts } from '../../core/useCanvasSize.ts';
 import { DrawnContext } from '../../core/views/drawnContext.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { freezeRun } from './freezeRun.ts';
@@ -147,11 +147,13 @@ function timeForFileName(time: number): string {
 function Preview({ displayList }: { readonly displayList: DisplayList | undefined }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const pixelRatio = usePixelRatio();
+  const restoredContexts = useRestoredContexts();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a restored context is blank
   useEffect(() => {
     const { current } = canvas;
     if (current !== null && displayList !== undefined)
       rasterize(current, displayList, Math.round(current.clientWidth * pixelRatio));
-  }, [displayList, pixelRatio]);
+  }, [displayList, pixelRatio, restoredContexts]);
   return (
     <div className={styles.frame}>
       <canvas

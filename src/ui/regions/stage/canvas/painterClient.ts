@@ -12,6 +12,7 @@ export interface PainterClient {
 export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
   const painter = createPainter(canvas as Paintable);
   let lastTime = 0;
+  canvas.addEventListener('contextrestored', () => painter.paint(lastTime));
   return {
     send({ options, delta, labels, time = lastTime }) {
       if (options !== undefined) painter.setOptions(options);

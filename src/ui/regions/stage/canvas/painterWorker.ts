@@ -45,6 +45,7 @@ let optionsAcknowledged = 0;
 
 scope.addEventListener('message', ({ data }) => {
   if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
+  data.canvas?.addEventListener('contextrestored', scheduleRepaint);
   if (data.options !== undefined) {
     painter?.setOptions(data.options);
     optionsReceived++;
@@ -71,6 +72,12 @@ function scheduleDraw(): void {
   requestAnimationFrame(draw);
 }
 
+/** Paints even if the time is the same. */
+function scheduleRepaint(): void {
+  paintedTime = undefined;
+  scheduleDraw();
+}
+
 function draw(): void {
   isScheduled = false;
   const now = performance.now();
@@ -90,12 +97,10 @@ function draw(): void {
 async function showLabels(labels: readonly FlightLabel[]): Promise<void> {
   await fontsLoaded;
   painter?.setLabels(labels);
-  paintedTime = undefined;
-  scheduleDraw();
+  scheduleRepaint();
 }
 
 async function loadWorkerFonts(fonts: readonly WebFont[]): Promise<void> {
   for (const face of await loadFontFaces(fonts)) scope.fonts?.add(face);
-  paintedTime = undefined;
-  scheduleDraw();
+  scheduleRepaint();
 }
