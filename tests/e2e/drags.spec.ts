@@ -56,6 +56,17 @@ test('a drag follows only its own pointer, and can be cancelled', async ({ page 
     await expectCut(page, []);
   });
 
+  await test.step('so does a pen, also on the controls that its hovering has shown', async () => {
+    for (const target of ['[data-link="3-4"]', '[data-offer="3-4"] [data-more]']) {
+      await pen.move(link);
+      await pen.down(await placeOf(page.locator(target)));
+      await expect(page.getByRole('menu')).toBeVisible();
+      await pen.up();
+      await page.keyboard.press('Escape');
+      await expectCut(page, []);
+    }
+  });
+
   await disableLongPress(page);
 
   await test.step('a pinch cuts nothing', async () => {

@@ -147,6 +147,10 @@ export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkCon
         if (event.target instanceof Element && event.target.closest('[data-more]') !== null) onMenu(a, b, scissors.x, scissors.y);
         else onPress(a, b);
       }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        onMenu(a, b, scissors.x, scissors.y);
+      }}
       // Keeps the focus on the link, whose blur would unmount these controls before the click fires.
       onMouseDown={(event) => event.preventDefault()}
       onPointerEnter={() => onHover({ a, b })}

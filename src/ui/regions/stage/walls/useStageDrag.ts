@@ -87,6 +87,8 @@ export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
     const member = Number(stageMember ?? moveMember ?? 0);
     if (wall === undefined && member === 0 && isOn('[data-wall],button')) return;
     const drag: Drag = { path: [pointOf(press, stage)], wall, member };
+    // A pen hovers before it lands, so it may land on the link's controls.
+    const opensMenuIfHeld = press.pointerType !== 'mouse' && isOn('[data-link],[data-offer]');
     startDrag(stage, press, {
       // A link's controls disappear once the drag begins, and then cannot be clicked.
       tolerance: isOn('[data-offer]') ? TOUCH_TOLERANCE : DRAG_THRESHOLD,
@@ -102,7 +104,7 @@ export function useStageDrag({ layout, partition }: StagePlan): StageDrag {
       },
       onCancel: () => setPreview(undefined),
       // Not every browser turns a long press into this event.
-      onLongPress: press.pointerType === 'touch' && isOn('[data-link]') ? () => repeatAs('contextmenu', press) : undefined,
+      onLongPress: opensMenuIfHeld ? () => repeatAs('contextmenu', press) : undefined,
     });
   }
 
