@@ -161,6 +161,20 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
       expect(withMessages.size, 'every window has shown labels of messages').toBe(sizes.length);
     });
 
+test('where a wall and the labels of faults leave little room, no card hides a link', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { presentation: true });
+  const { plan } = drawSituation(createPrng(1, 'en'), 3, 0);
+  // A put at the paused leader keeps its card.
+  const put = { at: 4 * SECOND, order: plan.journal.length, action: call(2, 5, 3, 'purple') };
+  const crowded = { ...plan, journal: [...plan.journal, put], nextCall: 6, openAt: 4.8 * SECOND };
+  await page.evaluate((each) => window.etcdscope?.open(each).pause(), crowded);
+  await ready(page);
+  const { problems, clients } = await inspectRing(page);
+  expect(problems).toEqual([]);
+  expect(Object.keys(clients)).toHaveLength(3);
+});
+
 test('messages are listed for screen readers, until View turns their labels off for good', async ({ page }) => {
   await openPage(page);
   const plan = {

@@ -5,11 +5,14 @@
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, onTestFinished, test } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { drawnOf } from '../../../../src/ui/core/views/drawnParts.ts';
 import { LeaseBar } from '../../../../src/ui/regions/stage/clients/Card.tsx';
 import { markTransform } from '../../../../src/ui/regions/stage/clients/CardLines.tsx';
 import { cardRows } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
+import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
+import { layoutStage, withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { isKeyKnown } from '../../../../src/view/index.ts';
 import { pageSentences } from '../../../view/pageSentences.tsx';
 import { consolesOf } from '../../inlineConsoles.ts';
@@ -40,7 +43,7 @@ function openCluster() {
     const end = run.live() + seconds * SECOND;
     while (run.live() < end) await run.advanceTo(Math.min(end, run.live() + SECOND / 100));
   }
-  return { run, type, enter, cardOf };
+  return { run, consoles, type, enter, cardOf };
 }
 
 test('a card follows a put through a follower, and a linearizable get there', async () => {
@@ -274,4 +277,31 @@ test('a small card keeps its name beside another client', async () => {
 test('the bar of a lease that is not counted down is striped, unlike one that has run out', () => {
   const isStriped = (share?: number) => renderToStaticMarkup(LeaseBar({ width: 3, share, size: 16 })).includes('<path');
   expect([isStriped(), isStriped(0)]).toEqual([true, false]);
+});
+
+test.each(['lock job', 'elect db alice'])(
+  'the lease of an interrupted `%s` is not on the card of the next command',
+  async (line) => {
+    const { run, enter, consoles } = openCluster();
+    await enter(1, line);
+    consoles.getState().shell(1)?.interrupt();
+    await enter(1, '');
+    expect(cardViews(run)).toMatchObject([{ leases: { length: 1 } }]);
+    await enter(1, 'get a');
+    expect(run.frame().leases).toHaveLength(1);
+    expect(cardViews(run).map(({ request, leases }) => [request, leases])).toEqual([['get a', undefined]]);
+    await enter(1, line);
+    expect(cardViews(run)).toMatchObject([{ leases: { length: 1 } }]);
+  },
+);
+
+test('a watch’s card keeps its side of a member during another client’s put', async () => {
+  const { run, type, enter } = openCluster();
+  const layout = withLabels(layoutStage(1, { width: 683, height: 516 }, 56), true);
+  const sideOfWatch = () =>
+    placeClientCards(cardViews(run), { layout, walls: [], labels: [] }, ENGLISH.stage)
+      .filter(({ view }) => view.ordinal === 2)
+      .map(({ x }) => (x > layout.box.width / 2 ? 'right' : 'left'))[0];
+  await enter(2, '--endpoints=n1:2379 watch a');
+  expect(await type(1, 'put a 1', 2, sideOfWatch)).toEqual(['right']);
 });

@@ -64,11 +64,16 @@ function obstaclesOf({ member, isFinished }: CardOwner, scene: CardScene, cards:
   const lines = cards.flatMap(({ line = [] }) => segmentsOf(line));
   const covered = (rect: Rect, segments: readonly Segment[]) =>
     segments.filter((each) => rectCrossesSegment(grow(rect, layout.glyph * 0.3), each)).length;
+  const links = linkSegments(layout);
+  const hidesLink = (rect: Rect) =>
+    links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < layout.glyph * 0.3));
   const isFree = (rect: Rect, side?: Point) =>
     isClear(layout, labels, rect) &&
+    // A hidden link cannot be clicked, which is worse than a card that stands apart from its member.
+    !(scene.mayMergeCards && hidesLink(rect)) &&
     !walls.some((wall) => isObstructed(rect, side, wall, WALL_CLEARANCE * layout.scale)) &&
     covered(rect, isFinished ? [...lines, ...cutLinks] : lines) === 0;
-  return { owner, labels, lines, links: linkSegments(layout), covered, isFree };
+  return { owner, labels, lines, links, covered, hidesLink, isFree };
 }
 
 /** The free place nearest to the card's member, or without one to the top left corner. It avoids links if it can. */
@@ -87,8 +92,8 @@ export function detachedPlace(size: Box, card: CardOwner, scene: CardScene, card
 /** Undefined if there is none. @param cards those that are placed already */
 export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: readonly CardPlace[]): CardPlace | undefined {
   const { layout, walls, cutLinks = [] } = scene;
-  const { members, fontSize, glyph, box } = layout;
-  const { owner, labels, lines, links, covered, isFree } = obstaclesOf(card, scene, cards);
+  const { members, fontSize, box } = layout;
+  const { owner, labels, lines, links, covered, hidesLink, isFree } = obstaclesOf(card, scene, cards);
   if (owner === undefined) return detachedPlace(size, card, scene, cards);
   const middle = meanOf(members);
   // Cards are wider than high, so the sides are preferred. A member in the middle has its cards on the right and left in turn.
@@ -111,8 +116,7 @@ export function bestPlace(size: Box, card: CardOwner, scene: CardScene, cards: r
     if (nearCost >= least || !isFree(rect, owner)) continue;
     const line = lineTo(rect, owner, layout);
     if (line === undefined) continue;
-    const hidesLink = links.some((link) => [0.25, 0.75].every((at) => distanceTo(rect, along(link, at)) < glyph * 0.3));
-    const isAstray = hidesLink || members.some((other) => distanceTo(rect, other) < distance);
+    const isAstray = hidesLink(rect) || members.some((other) => distanceTo(rect, other) < distance);
     const isCrossed = lines.some((other) => crossing(line, other) !== undefined);
     if (isCrossed || !isLineClear(line, owner, { layout, walls, labels })) continue;
     const flaw = Math.max(

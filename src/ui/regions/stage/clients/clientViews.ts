@@ -1,4 +1,5 @@
 /** The view models of the clients' cards. */
+import { formatHex } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type CallFrame,
@@ -94,7 +95,7 @@ interface ViewOptions {
 /** The cards of the stage, in the order in which they choose their places. */
 export function clientViews(frame: Frame, options: ViewOptions): readonly ClientView[] {
   const { messages, disclosure, drawn } = options;
-  const leases = leaseCountdownsOf(frame);
+  const leases = leaseCountdownsOf(frame).filter((lease) => !isLeftBehind(frame, lease));
   const all = drawn.clients ? singleClients(frame, options, leases) : [];
   const clients =
     all.length > MAX_CARDS ? all.toSorted((a, b) => Number(b.isNamed) - Number(a.isNamed)).slice(0, MAX_CARDS - 1) : all;
@@ -117,8 +118,28 @@ export function clientViews(frame: Frame, options: ViewOptions): readonly Client
     const needsName = frame.clusterFacts.clients.length > 1 && /^(?:lock|elect|watch) /.test(view.request);
     return { ...view, ...bars, isNamed: view.isNamed || needsName };
   });
-  withLeases.sort((a, b) => Number(a.isFinished) - Number(b.isFinished) || a.ordinal - b.ordinal);
+  withLeases.sort((a, b) => precedenceOf(a) - precedenceOf(b) || a.ordinal - b.ordinal);
   return [...shared.flatMap((view) => view || []), ...withLeases];
+}
+
+/** The cards that stay come first, so that the card of a passing request takes no place from them. */
+function precedenceOf({ isFinished, isNamed, hasTokens, leases }: ClientView): number {
+  if (isFinished) return 2;
+  return isNamed || hasTokens || leases !== undefined ? 0 : 1;
+}
+
+/**
+ * `lock` and `elect` delete their key when they end, but let their lease expire. Once the client has gone on to another request,
+ * that lease would seem to belong to it.
+ */
+function isLeftBehind(frame: Frame, { id }: LeaseCountdown): boolean {
+  const session = frame.lockSessions?.find(({ lease, step }) => step === 'release' && formatHex(lease) === id);
+  const release = session?.calls.at(-1);
+  if (session === undefined || release === undefined) return false;
+  const result = resultOf(frame, release);
+  if (result?.type !== 'lock' || result.status.state !== 'left') return false;
+  const calls = [...frame.calls, ...Object.values(frame.lastCalls ?? {})];
+  return calls.some((call) => call?.client === session.client && call.id > release && !call.isBackground);
 }
 
 /** Each client that is named, or has a fault, a lease or an open command; and at each member the latest of the others. */
