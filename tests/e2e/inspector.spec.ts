@@ -201,7 +201,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
 
   await test.step('in presentation mode the answer is fitted below the log, and Esc closes it and returns to live', async () => {
     await page.setViewportSize({ width: 1280, height: 720 });
-    await chooseMenuItem(page, 'teach', 'presentationMode');
+    await chooseMenuItem(page, 'view', 'presentationMode');
     const unusedHeight = () =>
       inspector
         .locator('[data-inspector-view]')

@@ -30,7 +30,7 @@ test('the explanation of a conflict fits, also in presentation mode', async ({ p
   await switchLanguage(page, 'zh');
   await expectFit(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await chooseMenuItem(page, 'teach', 'presentationMode');
+  await chooseMenuItem(page, 'view', 'presentationMode');
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'projector');
   await ready(page);
   await expectFit(page);

@@ -69,7 +69,7 @@ for (const language of ['en', 'zh'] as const)
 
     await test.step('in presentation mode', async () => {
       await page.setViewportSize(SHORT);
-      await chooseMenuItem(page, 'teach', 'presentationMode');
+      await chooseMenuItem(page, 'view', 'presentationMode');
       await expect(page.locator('html')).toHaveAttribute('data-mode', 'projector');
       await inPage(page, (run) => run.backToLive());
       await expectAllMenusFit(page);
@@ -87,4 +87,21 @@ test('a phone reaches Figure 2 and homework from its More menu', async ({ page }
   await menuButton(page, 'more').click();
   await page.getByRole('menuitem', { name: 'Homework' }).click();
   await expect(page.getByRole('dialog', { name: /assignment/i })).toBeVisible();
+});
+
+test('Faults slows down the whole network, and repairs it', async ({ page }) => {
+  await openPage(page);
+  const slowLinks = () => inPage(page, (run) => Object.keys(run.frame().faults.latencies).length);
+  await actionButton(page, 'faults').click();
+  await page.getByRole('button', { name: 'Slow network (200 ms latency)' }).click();
+  await advanceBy(page, SECOND);
+  expect(await slowLinks()).toBe(20);
+  await actionButton(page, 'faults').click();
+  await page
+    .locator('[data-popup="faults"]')
+    .getByRole('button', { name: /^Repair/ })
+    .first()
+    .click();
+  await advanceBy(page, SECOND);
+  expect(await slowLinks()).toBe(0);
 });

@@ -41,7 +41,7 @@ async function partition(page: Page, group: readonly number[]): Promise<void> {
 async function inEachWindow(page: Page, check: (window: string, size: typeof SHORT) => Promise<void>): Promise<void> {
   for (const size of [SHORT, LAPTOP, DESKTOP, PHONE, PROJECTOR]) {
     await page.setViewportSize(size);
-    if (size === PROJECTOR) await chooseMenuItem(page, 'teach', 'presentationMode');
+    if (size === PROJECTOR) await chooseMenuItem(page, 'view', 'presentationMode');
     await check(`${size.width}×${size.height}`, size);
   }
 }

@@ -100,7 +100,7 @@ for (const language of ['en', 'zh'] as const) {
     expect(inMenus).toBeGreaterThan(language === 'en' ? 10 : 5);
 
     await resize(page, 1280, 720);
-    await chooseMenuItem(page, 'teach', 'presentationMode');
+    await chooseMenuItem(page, 'view', 'presentationMode');
     await openConsole(page);
     for (const [width = 0, height = 0] of [
       [1024, 520],

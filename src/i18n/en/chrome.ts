@@ -102,6 +102,7 @@ export const chrome = {
   crashNamedLeader: (name: string) => `Crash leader ${name}`,
   stop: (name: string) => `Crash ${name}`,
   crashAll: 'Crash all',
+  slowAll: (ms: number) => `Slow network (${ms} ms latency)`,
   startAll: 'Start all',
   doneToAll: { crash: 'All members crashed', restart: 'All members started' },
   resumeShort: 'Resume',

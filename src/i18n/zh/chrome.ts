@@ -91,6 +91,7 @@ export const chrome: typeof english = {
   crashNamedLeader: (name) => `让 Leader ${name} 宕机`,
   stop: (name) => `让 ${name} 宕机`,
   crashAll: '全部宕机',
+  slowAll: (ms) => `网络变慢（延迟 ${ms} ms）`,
   startAll: '全部启动',
   doneToAll: { crash: '所有节点宕机', restart: '已启动所有节点' },
   resumeShort: '恢复运行',

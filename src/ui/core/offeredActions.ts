@@ -1,4 +1,5 @@
 /** Hides the buttons and menu items that a challenge forbids or does not offer. */
+import { type Frame, presentOrdinals } from '../../view/index.ts';
 import type { ActionKind, QuickAction } from '../../workers/index.ts';
 import type { ChallengeActions } from './stores/pageState.ts';
 
@@ -59,4 +60,9 @@ export function isQuickActionOffered(
   // A challenge has no name by which it could hide these.
   if (id === 'startAll' || id === 'resume' || id === 'send') return actions === undefined;
   return isOffered(id, actions) && !actions?.hiddenActions?.includes(id);
+}
+
+/** A single member has no link to slow down. */
+export function canSlowAll(frame: Frame, actions: ChallengeActions | undefined): boolean {
+  return isOffered('slow', actions) && presentOrdinals(frame).length > 1;
 }

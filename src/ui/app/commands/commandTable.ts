@@ -7,10 +7,12 @@ import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { CLUSTER_PRESETS, clusterKindOf, defaultScenario, PRESET_FIELDS } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
+import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { Reveals } from '../../core/arrangement/disclose.ts';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
+import { canSlowAll } from '../../core/offeredActions.ts';
 import { isManual } from '../../core/run/drill.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
@@ -74,6 +76,7 @@ const cluster: CommandGroup = (context) => {
       { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
       ...withHome(app.arrangement.getState().drawn.panels && chrome.faults, [
         !app.pageState.getState().challengeActions && { id: 'crashAll', text: chrome.crashAll, run: () => actions.crashAll() },
+        slowNetwork(context),
         chaos(context),
       ]),
       workload(context),
@@ -87,16 +90,7 @@ const teach: CommandGroup = ({ app, messages }) => {
   const text = messages.commands;
   const { open } = app.overlay.getState();
   const { drawn, isProjected } = app.arrangement.getState();
-  const { isPresentationMode, setPresentationMode } = app.settings.getState();
   return [
-    !isPhone(app) && {
-      id: 'presentationMode',
-      reveals: 'nothing',
-      text: chrome.presentationMode,
-      chosen: isPresentationMode,
-      isToggle: true,
-      run: () => setPresentationMode(!isPresentationMode),
-    },
     !isPhone(app) &&
       !isInAssignment(app) && { id: 'class', reveals: 'nothing', text: chrome.classMode, run: () => open('startClass') },
     canAnnotate(app.runs.getState()) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
@@ -189,6 +183,7 @@ const view: CommandGroup = (context) => {
   const { theme, language, setTheme, setLanguage } = app.settings.getState();
   const { showsMessageLabels, setShowsMessageLabels } = app.settings.getState();
   const { hasSingleKeyShortcuts, setSingleKeyShortcuts } = app.settings.getState();
+  const { isPresentationMode, setPresentationMode } = app.settings.getState();
   const { showsProgress } = app.pageState.getState();
   const shown = app.arrangement.getState();
   return [
@@ -198,6 +193,14 @@ const view: CommandGroup = (context) => {
       text: messages.commands.clearScreen,
       note: messages.commands.clearScreenNote,
       run: () => clearScreen(app),
+    },
+    !isPhone(app) && {
+      id: 'presentationMode',
+      reveals: 'nothing',
+      text: chrome.presentationMode,
+      chosen: isPresentationMode,
+      isToggle: true,
+      run: () => setPresentationMode(!isPresentationMode),
     },
     {
       id: 'messageLabels',
@@ -327,6 +330,12 @@ function isPhone({ arrangement }: AppServices): boolean {
 /** The file's content decides how it opens. */
 function openFile(app: AppServices): void {
   chooseFile((file) => void openUserFiles(app, [file]));
+}
+
+function slowNetwork({ app, messages }: PageCommandContext): PageCommand | false {
+  const text = messages.chrome.slowAll(SLOW_LATENCY / 1_000);
+  const { challengeActions } = app.pageState.getState();
+  return canSlowAll(app.runs.getState().run.frame(), challengeActions) && { id: 'slowAll', text, run: () => app.actions.slowAll() };
 }
 
 function chaos({ app, messages }: PageCommandContext): PageCommand {

@@ -72,6 +72,8 @@ interface LinkActions {
   /** Raises the latency between a and b; the next method restores it. */
   slowLink(a: number, b: number): void;
   restoreLinkSpeed(a: number, b: number): void;
+  /** Raises the latency of every link. */
+  slowAll(): void;
   /** Cuts a member from all others. */
   isolate(member: number): void;
   rejoin(member: number): void;
@@ -200,6 +202,7 @@ function linkActions({ run, inject, toastOf, cancelPending, showToast }: Injecto
     },
     slowLink: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]), latency: SLOW_LATENCY }], 'meanwhile'),
     restoreLinkSpeed: (a, b) => inject([{ type: 'slow', links: bothWays([[a, b]]) }], 'meanwhile'),
+    slowAll: () => inject([{ type: 'slow', links: allLinks(run().drawnFrame()), latency: SLOW_LATENCY }], 'meanwhile'),
     isolate: (member) =>
       inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().drawnFrame(), member) }], 'messages'),
     rejoin(member) {

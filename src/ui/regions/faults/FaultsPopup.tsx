@@ -1,11 +1,13 @@
-/** The popup of the Faults button: the faults that are active at the playhead, each with its repair, Crash all and chaos. */
+/** The popup of the Faults button: the faults that are active at the playhead, each with its repair, and new ones to inject. */
 import { type RefObject, useRef } from 'react';
 import { formatAction } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
+import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
+import { canSlowAll } from '../../core/offeredActions.ts';
 import { ChaosControls } from './chaos/ChaosControls.tsx';
 import styles from './FaultsPopup.module.css';
 
@@ -21,7 +23,7 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
     <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} initialFocus={heading} onClose={onClose}>
       <div className={styles.popup} data-popup="faults">
         <ActiveFaults heading={heading} />
-        <CrashAll close={onClose} />
+        <ClusterFaults close={onClose} />
         <div className={styles.section} data-section="chaos">
           <ChaosSection close={onClose} />
         </div>
@@ -96,21 +98,31 @@ function keyOf(value: object): string {
   return JSON.stringify(value);
 }
 
-/** A challenge has no name by which it could allow this. */
-function CrashAll({ close }: { readonly close: () => void }) {
-  const { crashAll } = useMessages().chrome;
+/** The faults that affect every member or every link. */
+function ClusterFaults({ close }: { readonly close: () => void }) {
+  const { chrome } = useMessages();
   const { actions } = useApp();
-  const isInChallenge = usePageState(({ challengeActions }) => challengeActions !== undefined);
-  if (isInChallenge) return undefined;
-  function crash(): void {
+  const challengeActions = usePageState((state) => state.challengeActions);
+  const offersSlowAll = useFrame((frame) => canSlowAll(frame, challengeActions));
+  // A challenge has no name by which it could allow this.
+  const offersCrashAll = challengeActions === undefined;
+  if (!offersCrashAll && !offersSlowAll) return undefined;
+  function inject(action: 'crashAll' | 'slowAll'): void {
     close();
-    actions.crashAll();
+    actions[action]();
   }
   return (
-    <div className={styles.section}>
-      <Button data-kind="plain" data-action="crashAll" onClick={crash}>
-        {crashAll}
-      </Button>
+    <div className={`${styles.section} ${styles.buttons}`}>
+      {offersCrashAll && (
+        <Button data-kind="plain" data-action="crashAll" onClick={() => inject('crashAll')}>
+          {chrome.crashAll}
+        </Button>
+      )}
+      {offersSlowAll && (
+        <Button data-kind="plain" data-action="slowAll" onClick={() => inject('slowAll')}>
+          {chrome.slowAll(SLOW_LATENCY / 1_000)}
+        </Button>
+      )}
     </div>
   );
 }

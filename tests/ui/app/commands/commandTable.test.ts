@@ -64,7 +64,7 @@ describe('the command table', { tags: 'long' }, () => {
       'cut n1 n4': 'links/cut-n1-n4',
       dark: 'view/dark',
       深色主题: 'view/dark',
-      projector: 'teach/presentationMode',
+      projector: 'view/presentationMode',
       homework: 'teach/assignments',
       中文: 'view/zh',
       share: 'page/send',
@@ -150,7 +150,8 @@ describe('the command table', { tags: 'long' }, () => {
   it('leaves a command out of the menus while its home is on the page', () => {
     const app = createApp();
     const idsOf = (menu: 'cluster' | 'teach' | 'runs') => menuItemsOf(menu, english(app)).map(({ id }) => id);
-    const homeless = () => [...idsOf('cluster'), ...idsOf('teach')].filter((id) => ['crashAll', 'chaos', 'rules'].includes(id));
+    const homeless = () =>
+      [...idsOf('cluster'), ...idsOf('teach')].filter((id) => ['crashAll', 'slowAll', 'chaos', 'rules'].includes(id));
     expect(idsOf('runs')).toEqual(['save', 'open', 'compare']);
     expect(homeless()).toEqual([]);
     const keys = ['cluster/crashAll', 'cluster/chaos', 'teach/rules', 'teach/myLessons', 'runs/image', 'view/zh'];
@@ -158,7 +159,7 @@ describe('the command table', { tags: 'long' }, () => {
     const image = paletteEntries(english(app), []).find(({ key }) => key === 'runs/image');
     expect(image?.command.home).toBe(ENGLISH.persistence.share);
     app.arrangement.dispatch({ type: 'chooseView', viewMode: 'simple', timeView: undefined });
-    expect(homeless()).toEqual(['crashAll', 'chaos', 'rules']);
+    expect(homeless()).toEqual(['crashAll', 'slowAll', 'chaos', 'rules']);
   });
 
   it('opens the palette with Ctrl+K', () => {

@@ -27,7 +27,7 @@ const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'learn/catalog': ['course', 'lessons', '课程'],
   'teach/assignments': ['homework', '作业', '怎么布置作业'],
   'teach/grade': ['grade', 'scores', '评分'],
-  'teach/presentationMode': ['font', 'bigger text', 'projector', '字体', '投影'],
+  'view/presentationMode': ['font', 'bigger text', 'projector', '字体', '投影'],
   'teach/class': ['lecture', '上课'],
   'teach/mark': ['comment', '笔记'],
   'view/maximize-stage': ['fullscreen', 'full screen', '全屏'],
