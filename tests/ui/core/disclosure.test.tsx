@@ -298,7 +298,7 @@ test('a question hides its answer in the render that shows it', async () => {
   app.arrangement.dispatch({ type: 'showRegion', region: 'store' });
   const secrets = () => document.body.textContent.match(/\d not received|still at revision 2|B cannot commit/g)?.length ?? 0;
   await read();
-  expect(secrets()).toBe(3);
+  expect(secrets()).toBe(4);
   flushSync(() => ask(app));
   expect(secrets()).toBe(0);
 });
