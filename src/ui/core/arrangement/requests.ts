@@ -89,8 +89,11 @@ function activityRequest({ activity, rowSubject, hasUnsafeSwitch, isPhone }: Req
   if (type === 'mystery') return request(RULES, activity.number);
   if (type === 'practice')
     return request({ ...RULES, panelMember: activity.member, selected: { type: 'event', ref: activity.event } }, activity.event.id);
-  if (type === 'grading' || hasUnsafeSwitch || (type === 'scene' && PAPER_SCENES.includes(activity.task ?? '')))
-    return request({ viewMode: 'detailed' });
+  if (type === 'scene' && (activity.task !== undefined || hasUnsafeSwitch)) {
+    const needsDetails = hasUnsafeSwitch || PAPER_SCENES.includes(activity.task ?? '');
+    return request({ ...NO_VIEWS, ...(needsDetails && { viewMode: 'detailed' }) }, activity.task);
+  }
+  if (type === 'grading' || hasUnsafeSwitch) return request({ viewMode: 'detailed' });
   return originOf(activity) === 'guided' ? request({}) : undefined;
 }
 
@@ -137,6 +140,8 @@ function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: Re
     closesDetails: viewMode === 'simple',
     opens: {
       ...NEW_CLUSTER,
+      // A lesson has already chosen the views for its challenge.
+      ...(input.lesson === undefined && NO_VIEWS),
       viewMode,
       showsCluster: view?.region !== 'store' || needsCluster,
       // Such a challenge is solved by typing.

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { loadLesson } from '../../../../src/lessons/index.ts';
+import { loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
 import { NO_CONSOLE_CHOICE, NOTHING_OPENED } from '../../../../src/ui/core/arrangement/opened.ts';
 import { followRequests, type OpenedAction } from '../../../../src/ui/core/arrangement/reducer.ts';
@@ -201,4 +201,21 @@ describe('a maximized region', () => {
     dispatch({ type: 'showRegion', region: 'store' });
     expect([shown().maximized, isViewShown(shown(), 'store')]).toEqual([undefined, true]);
   });
+});
+
+test('a scene or a challenge sets its own view, and the user’s returns afterwards', async () => {
+  const page = visit();
+  const { run, setActivity } = page.runs.getState();
+  const { annotations } = run.state();
+  const { challenge } = runWithChallenge((await loadLesson('L08')).challenge ?? expect.unreachable());
+  toggle(page, 'store');
+  setActivity({ type: 'scene', task: 'splitVote' });
+  expect(tabsOf(page)).toEqual(['log']);
+  toggle(page, 'timeline');
+  page.leave();
+  expect(tabsOf(page)).toEqual(['store']);
+  run.setAnnotations({ ...annotations, challenge });
+  expect(tabsOf(page)).toEqual(['log']);
+  run.setAnnotations(annotations);
+  expect(tabsOf(page)).toEqual(['store']);
 });
