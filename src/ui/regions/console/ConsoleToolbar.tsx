@@ -5,7 +5,7 @@ import { Button, IconButton } from '../../components/Button.tsx';
 import { Bar } from '../../components/bar/Bar.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame } from '../../core/hooks.ts';
+import { useFrame, useRunState } from '../../core/hooks.ts';
 import { plainItem } from '../../core/menuItem.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './ConsolePane.module.css';
@@ -76,11 +76,12 @@ export function ConsoleToolbar({
     menuItems: () => [plainItem('maximize', workbench.maximize.console, toggleMaximized)],
     content: <MaximizeButton region="console" />,
   };
+  const isInChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   // On a phone, the open console takes the place of the quick actions.
   const healing = hasSides && {
     id: 'heal',
     content: (
-      <Button kind="primary" onClick={heal}>
+      <Button kind={isInChallenge ? undefined : 'primary'} onClick={heal}>
         {chrome.healShort}
       </Button>
     ),

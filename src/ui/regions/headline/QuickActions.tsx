@@ -37,6 +37,8 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
   const [site] = useSites();
   // A lesson has a primary button of its own.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
+  // In a challenge, undoing a fault may ruin the attempt.
+  const isInChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   const isStarting = useIsStarting();
   const atLive = useRunState((state) => state.atLive);
   const mode = useStageTool((tool) => tool.mode);
@@ -69,7 +71,7 @@ export const QuickActions = memo(function QuickActions({ form }: QuickActionsPro
           data-cluster-action={item.type}
           data-member={'member' in item ? item.member : undefined}
           data-undoes-fault={undoesFault(item)}
-          data-primary={(undoesFault(item) && !isInLesson) || undefined}
+          data-primary={(undoesFault(item) && !isInLesson && !isInChallenge) || undefined}
           data-tone={['stop', 'cut', 'split'].includes(item.type) ? 'fault' : 'neutral'}
           aria-pressed={item.type === 'cut' ? mode === 'cut' : undefined}
           aria-disabled={isDisabled}
