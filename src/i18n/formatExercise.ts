@@ -85,9 +85,15 @@ export function describeMistakes(
     if ('verdict' in exercise) return { title: texts.relevantRule(name), text };
     const { member, uses } = exercise.decision;
     const use = uses.find((each) => each.rule === rule);
-    return { title: texts.missedRule(name), text, values: use && explainUse(messages, member, use).full };
+    const reason = rule === 'voteOnce' && use?.outcome === 'passed' ? whyVoteIsAllowed(messages, exercise) : text;
+    return { title: texts.missedRule(name), text: reason, values: use && explainUse(messages, member, use).full };
   });
   return 'verdict' in exercise ? missed : [...missed, ...unchanged.map((what) => describeUnchanged(messages, exercise, what))];
+}
+
+/** The rule's own text says only when to reject, which would seem to contradict the right answer. */
+function whyVoteIsAllowed({ practice }: Messages, { question: { state, message } }: RaftExercise): string {
+  return message.term === state.currentTerm ? practice.sameCandidate(memberName(message.from)) : practice.voteOfOlderTerm;
 }
 
 function describeUnchanged(messages: Messages, { question: { state, message } }: RaftExercise, what: Unchanged): MistakeWording {

@@ -43,7 +43,7 @@ test('the rules go to their uses, and follow the steps', async ({ page }) => {
 
   await rule('persist').getByRole('button').press('End');
   await page.keyboard.press('Enter');
-  await expect(rule('leaderCommit').getByRole('button')).toHaveAccessibleName(/^Decided: .* committed up to entry \d+/);
+  await expect(rule('leaderCommit').getByRole('button')).toHaveAccessibleName(/^Deciding rule: .* committed up to entry \d+/);
   await expect(rule('leaderCommit').getByRole('button')).toBeFocused();
   expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
 

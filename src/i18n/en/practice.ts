@@ -64,6 +64,9 @@ export const practice = {
   rightAnswer: (options: readonly string[]) => `Right answer: ${options.join(', ')}.`,
   yourAnswer: (options: readonly string[]) => `You chose ${options.join(', ')}.`,
   missedRule: (name: string) => `Missed rule: ${name}.`,
+  sameCandidate: (name: string) =>
+    `You have already voted for ${name} in this term, so granting it again is still one vote. A candidate may ask again, because your reply may have been lost.`,
+  voteOfOlderTerm: 'Your earlier vote was for an older term, so you can vote again in this one.',
   relevantRule: (name: string) => `Rule to review: ${name}.`,
   /** The unchanged state, then the reason. */
   unchanged: {

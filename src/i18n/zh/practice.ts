@@ -58,6 +58,8 @@ export const practice: typeof english = {
   rightAnswer: (options) => `正确答案：${options.join('、')}。`,
   yourAnswer: (options) => `你选了 ${options.join('、')}。`,
   missedRule: (name) => `用错的规则：${name}。`,
+  sameCandidate: (name) => `你在本任期已经投给了 ${name}，再次同意仍然只算一票。你的响应可能丢失，所以 Candidate 可以再次请求。`,
+  voteOfOlderTerm: '你之前那一票属于旧任期，所以在本任期可以再投。',
   relevantRule: (name) => `相关规则：${name}。`,
   unchanged: {
     term: (term) => `你的任期仍是 ${term}。`,

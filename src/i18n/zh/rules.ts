@@ -32,7 +32,7 @@ export const rules: typeof english = {
     higherTerm: ['采用更高的任期', '只要消息带有更高的任期，就采用该任期，清空 votedFor，转为 Follower。'],
     followerTimeout: ['Follower 选举超时', '直到选举超时都没收到 Leader 消息，也没投出票，就发起选举。'],
     startElection: ['发起选举', 'currentTerm 加一，投票给自己，重置计时器，请求投票。'],
-    winElection: ['得票过半即当选', '获得多数派的选票就成为 Leader。'],
+    winElection: ['得票过半即当选', '获得多数派的选票才成为 Leader。'],
     leaderFound: ['跟随本任期的 Leader', '收到本任期 Leader 的 AppendEntries 就转为 Follower。'],
     candidateTimeout: ['Candidate 选举超时', '再次超时就重新发起选举。'],
     heartbeat: ['发送心跳', '当选后持续发送心跳，防止 Follower 超时。'],

@@ -12,6 +12,7 @@ import {
   isChooseAll,
   isRightAnswer,
   mistakesOf,
+  type RaftExercise,
 } from '../../../src/practice/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { createMentions } from '../../../src/ui/core/stores/mentions.ts';
@@ -99,4 +100,32 @@ test.each([
   } as unknown as Exercise; // only these fields are read
   const [wording] = describeMistakes(ENGLISH, exercise, { rules: [], unchanged: [what] });
   expect(`${wording?.title} ${wording?.text}`).toMatch(expected);
+});
+
+/** The first generated exercise of this kind that meets the condition. */
+function findExercise(kind: 'vote' | 'termAndRole', isWanted: (exercise: RaftExercise) => boolean): RaftExercise {
+  for (let seed = 1; ; seed++) {
+    const exercise: Exercise = generateExercise(kind, seed);
+    if ('decision' in exercise && isWanted(exercise)) return exercise;
+  }
+}
+
+test.each([
+  ['the same candidate', 0, /already voted for n\d in this term, so granting it again is still one vote/],
+  ['a newer term', 1, /earlier vote was for an older term/],
+])('a voter that refuses %s is told why it may vote again', (_, termsAhead, expected) => {
+  const exercise = findExercise('vote', (each) => {
+    const { state, message } = each.question;
+    return each.answer === 0 && message.term === state.currentTerm + termsAhead && mistakesOf(each, 1).rules.includes('voteOnce');
+  });
+  const text = describeMistakes(ENGLISH, exercise, mistakesOf(exercise, 1)).at(-1)?.text;
+  expect(text).toMatch(expected);
+});
+
+test('the explanation does not say that a candidate with too few votes becomes leader', () => {
+  const exercise = findExercise('termAndRole', ({ decision }) =>
+    decision.uses.some((use) => use.rule === 'winElection' && !use.isWon),
+  );
+  const text = render(ENGLISH, exercise, exercise.answer).replace(/<[^>]*>/g, '');
+  expect(text).toContain('Deciding rule: Become leader only with a majority.');
 });
