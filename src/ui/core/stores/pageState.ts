@@ -8,7 +8,7 @@ import type { Action, ChallengeRules, ClientBridgeState, Mark, Run } from '../..
 import type { AnnotationDraft } from '../run/annotationDraft.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
 import type { ExampleCallsByRun } from '../run/exampleCalls.ts';
-import type { LessonView, Subject } from '../views/subject.ts';
+import type { LessonView, RowView } from '../views/subject.ts';
 
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
 
@@ -59,7 +59,7 @@ export interface PageState {
   /** Undefined: no lesson is open. */
   readonly lessonView: LessonView | undefined;
   /** The subject of the tutorial's row that was opened last. */
-  readonly tutorialSubject: { readonly row: number; readonly subject: Subject | undefined } | undefined;
+  readonly tutorialSubject: RowView | undefined;
   readonly exampleCalls?: ExampleCallsByRun;
   /** The virtual time at which the user last cleared the screen. Weak, so that it keeps no replaced run alive. */
   readonly clearedAt?: WeakMap<Run, number>;

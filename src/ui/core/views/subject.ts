@@ -37,6 +37,14 @@ export function viewOfSubject(subject: Subject | undefined): Exclude<SubjectRegi
   return subject?.region === 'stage' ? undefined : subject?.region;
 }
 
+/** The open row of the tutorial, which is lazy-loaded and publishes it. */
+export interface RowView {
+  readonly row: number;
+  readonly subject: Subject | undefined;
+  /** The row's task is done in a dialog, so a headline on the cluster would only distract from it. */
+  readonly isAboutExhibit?: boolean;
+}
+
 /** The position of the lesson player, which is lazy-loaded and publishes it. */
 export interface LessonView {
   /** Identifies the lesson and its current or last stop. */

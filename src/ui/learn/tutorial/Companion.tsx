@@ -12,7 +12,7 @@ import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
-import { useActivity, useFrame, useLanguage, useRunState } from '../../core/hooks.ts';
+import { useActivity, useFrame, useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
@@ -25,6 +25,7 @@ import step from '../lessons/StepContent.module.css';
 import { StepHeading } from '../lessons/StepHeading.tsx';
 import styles from './Companion.module.css';
 import { endTutorial, openRow } from './openRow.ts';
+import { openingTimeOf } from './preparedRun.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
@@ -32,6 +33,14 @@ import { useFastForward } from './useFastForward.ts';
 
 function useRow(): TutorialRow | undefined {
   return rowWithId(useActivity(tutorialRowOf));
+}
+
+/** The row's text for the moment at the playhead. */
+function useTask(row: TutorialRow | undefined): string {
+  const language = useLanguage();
+  const pausedAt = row?.whilePaused && openingTimeOf(row.opens);
+  const isAtPause = useTimedFrame(({ time }) => time === pausedAt);
+  return row === undefined ? '' : localize(language, (isAtPause && row.whilePaused) || row.task);
 }
 
 /** @param children the layout's buttons */
@@ -63,7 +72,8 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
   const app = useApp();
   const form = useTextForm();
   const row = useRow();
-  useAnnouncement(row && stripMarkup(joinSentences([localize(language, row.claim), localize(language, row.task)])));
+  const task = useTask(row);
+  useAnnouncement(row && stripMarkup(joinSentences([localize(language, row.claim), task])));
   if (row === undefined) return undefined;
   if (isBrief) return <Commands row={row} isBrief />;
   const related = LESSONS.find(({ id }) => id === row.related);
@@ -72,7 +82,7 @@ export function CompanionText({ isBrief }: { readonly isBrief: boolean }) {
       <div>
         <StepHeading>{localize(language, row.claim)}</StepHeading>
         <p>
-          <InlineMarkup>{localize(language, row.task)}</InlineMarkup>
+          <InlineMarkup>{task}</InlineMarkup>
         </p>
       </div>
       <Commands row={row} isBrief={form !== 'column'} />

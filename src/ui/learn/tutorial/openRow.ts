@@ -41,7 +41,7 @@ export async function openRow(app: AppServices, row: TutorialRow): Promise<void>
 export async function showRow({ pageState, runs }: AppServices, id: number): Promise<void> {
   const target = rowWithId(id)?.opens ?? {};
   const { run } = runs.getState();
-  pageState.setState({ tutorialSubject: { row: id, subject: subjectOfRow(target) } });
+  pageState.setState({ tutorialSubject: { row: id, subject: subjectOfRow(target), isAboutExhibit: target.exhibit !== undefined } });
   await whenStarted(run);
   if (target.scenario?.firstMemberUrls !== undefined) pageState.setState({ exampleCalls: exampleCallsOf(run) });
   if (target.isRealTime === true) run.setSpeed(1);

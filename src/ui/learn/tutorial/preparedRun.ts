@@ -9,6 +9,11 @@ const STEP_INTERVAL_MS = 200;
 /** Makes n1 the leader, so that a row knows which members are followers. */
 const TIMEOUTS = { '1': [10], '2': [14], '3': [17], '4': [15], '5': [19] };
 
+/** The virtual time at which the row opens, in µs. */
+export function openingTimeOf(target: RowTarget): number {
+  return Math.round(preparedRun(target, '').end * 1e6);
+}
+
 /** Returns JSON in the run file format (docs/formats.md). Its clients are the two console sessions. */
 export function preparedRun({ scenario = {}, puts = [], fault, watches, pausedAfterMs }: RowTarget, title: string) {
   const { members = 3 } = scenario;

@@ -4,7 +4,8 @@ import type { Explanation, PhaseVisit } from '../../../view/index.ts';
 import { userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useIsStarting, useRun, useRunState } from '../../core/hooks.ts';
+import { useActivity, useIsStarting, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import type { Drawn } from '../../core/views/drawnParts.ts';
 import { useExplanation } from './useExplanation.ts';
@@ -51,12 +52,14 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1) && isFree;
   const playsOnAction = useRunState((state) => state.playsOnAction);
+  const row = useActivity(tutorialRowOf);
+  const isAboutExhibit = usePageState(({ tutorialSubject }) => tutorialSubject?.row === row && tutorialSubject?.isAboutExhibit);
   const isStarting = useIsStarting();
   if (isStarting)
     return run.isReopened
       ? { statement: chrome.restoring, reason: chrome.restoringDetail }
       : { statement: chrome.starting, reason: chrome.startingDetail };
-  if (!drawn.headline) return { explanation, statement: '', reason: '' };
+  if (!drawn.headline || isAboutExhibit) return { explanation, statement: '', reason: '' };
 
   const [statement, reason] = wordLines(messages, drawn, explanation);
   const status: HeadlineStatus = {

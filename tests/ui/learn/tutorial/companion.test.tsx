@@ -3,8 +3,10 @@
 import { act, type ComponentType } from 'react';
 import { expect, test, vi } from 'vitest';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { CompanionText } from '../../../../src/ui/learn/tutorial/Companion.tsx';
 import { useFastForward } from '../../../../src/ui/learn/tutorial/useFastForward.ts';
 import { useExplanation } from '../../../../src/ui/regions/headline/useExplanation.ts';
+import { useStatus } from '../../../../src/ui/regions/headline/useStatus.ts';
 import { createTestRoot } from '../../testRoot.ts';
 import { consolesOf, createInlineApp, openRowWithId, pass } from './inlineApp.ts';
 
@@ -63,4 +65,36 @@ test('a long wait can be fast-forwarded, and its end restores the speed', async 
   fastForward?.();
   act(() => void vi.advanceTimersByTime(1_000));
   expect([run.state().speed, fastForward]).toEqual([1, undefined]);
+});
+
+test.each([
+  [18, /still waiting/],
+  [19, /Paused just after/],
+  [20, /only n1 has applied/],
+])('row %i describes its paused picture only until the run plays on', async (id, description) => {
+  const app = createInlineApp(false);
+  function text() {
+    const { element, unmount } = mount(app, () => <CompanionText isBrief={false} />);
+    const { textContent } = element;
+    unmount();
+    return textContent;
+  }
+  await openRowWithId(app, id);
+  await pass(app, 0);
+  expect(text()).toMatch(description);
+  await pass(app, 0.3);
+  expect(text()).not.toMatch(description);
+});
+
+test('a row whose task is done in a dialog has no headline', async () => {
+  const app = createInlineApp(false);
+  const hasHeadline: boolean[] = [];
+  for (const id of [7, 8, 9]) {
+    await openRowWithId(app, id);
+    await pass(app, 0);
+    const { element, unmount } = mount(app, () => useStatus().statement);
+    hasHeadline.push(element.textContent !== '');
+    unmount();
+  }
+  expect(hasHeadline).toEqual([false, false, true]);
 });

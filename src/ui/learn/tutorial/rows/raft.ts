@@ -43,6 +43,10 @@ export const RAFT: readonly Section[] = [
       ids: [18],
       claim: bilingual('Phase one: the leader replicates the entry before it responds', '第一阶段：Leader 先复制日志，再响应'),
       task: bilingual(
+        'n1 first appends the entry and sends it to the followers. The client gets its OK only after that.',
+        'n1 先追加条目，并把它发给 Follower；在这之后，客户端才会收到 OK。',
+      ),
+      whilePaused: bilingual(
         'Paused in the middle of a put: only n1 has the entry, and the client is still waiting.',
         '画面停在写入途中：只有 n1 有这个条目，客户端还在等待。',
       ),
@@ -52,6 +56,10 @@ export const RAFT: readonly Section[] = [
       ids: [19],
       claim: bilingual('Once a majority has the entry, the leader commits it and responds', '复制到多数派后，Leader 提交并响应'),
       task: bilingual(
+        'n1 committed the entry and responded as soon as n2 had it too. It did not wait for n3.',
+        'n2 一有这个条目，n1 就提交并响应了客户端，没有等 n3。',
+      ),
+      whilePaused: bilingual(
         'Paused just after the commit: n1 and n2 have the entry, so n1 has committed it and responded without waiting for n3.',
         '画面停在刚提交之后：n1 和 n2 都有了这个条目，所以 n1 没有等 n3，就提交并响应了客户端。',
       ),
@@ -69,6 +77,10 @@ export const RAFT: readonly Section[] = [
         '第二阶段：Leader 周期性通知 Follower 提交',
       ),
       task: bilingual(
+        'n1 applied the write first, and responded. n2 and then n3 apply it when they learn that it is committed.',
+        'n1 最先应用这次写入，并响应了客户端。n2、n3 先后得知它已提交，再各自应用。',
+      ),
+      whilePaused: bilingual(
         'The client has its OK, but only n1 has applied the write. Press Play: n2 and then n3 learn that it is committed, and apply it.',
         '客户端已收到 OK，但只有 n1 应用了这次写入。点“播放”：n2、n3 会先后得知它已提交，再各自应用。',
       ),
@@ -145,8 +157,8 @@ export const RAFT: readonly Section[] = [
       ids: [27],
       claim: bilingual('Electing a leader needs more than half of the nodes', '选举 Leader 需要半数以上节点参与'),
       task: bilingual(
-        'n2 and n3 each have two of the three votes that they need, so neither is elected. Press Play to see the next election.',
-        '当选需要 3 票，而 n2 和 n3 各得 2 票，都无法当选。点“播放”看下一轮选举。',
+        'In term 2, n2 and n3 each get only two of the three votes that they need. Press Play to see the next election.',
+        '当选需要 3 票，而在任期 2，n2 和 n3 各自只得到 2 票。点“播放”看下一轮选举。',
       ),
       opens: { scene: 'splitVote' },
     },

@@ -16,6 +16,8 @@ export interface TutorialRow {
   readonly claim: MarkText;
   /** An action and the result to observe. It must hold on a phone too. */
   readonly task: MarkText;
+  /** Describes the picture of a row that opens paused (`pausedAfterMs`). It stands in for the task until the run plays on. */
+  readonly whilePaused?: MarkText;
   /** Corrects or qualifies the claim. */
   readonly correction?: MarkText;
   readonly opens: RowTarget;
