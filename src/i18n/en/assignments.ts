@@ -21,6 +21,8 @@ export const assignments = {
   newAssignment: 'New assignment',
   title: 'Title',
   language: 'Language',
+  startOverNote:
+    'Students can start over, which erases their first answers. Under the same name they get the same questions and exercises again, and the submission does not show it. So use the scores for practice, not for an exam.',
   languageNote: 'One language makes the link shorter',
   bothLanguages: 'English and 中文',
   lessons: 'Lessons and their challenges',

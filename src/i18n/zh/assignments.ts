@@ -22,6 +22,8 @@ export const assignments: typeof english = {
   newAssignment: '布置新作业',
   title: '标题',
   language: '语言',
+  startOverNote:
+    '学生可以“从头开始”，首次作答的记录会被清除。只要姓名不变，题目和练习就与上次相同，而且从提交的作业中看不出来。因此，分数适合用于平时练习，不适合用于考试。',
   languageNote: '只保留一种语言，链接会更短',
   bothLanguages: '中文和 English',
   lessons: '课程与课后挑战',

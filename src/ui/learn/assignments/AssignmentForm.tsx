@@ -88,6 +88,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <OwnQuestions draft={draft} onChange={change} />
       <FigureQuestions draft={draft} onChange={change} />
       <Exercises draft={draft} onChange={change} />
+      <p className={styles.note}>{texts.startOverNote}</p>
       <DialogActions>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (
