@@ -2,7 +2,7 @@
 import type { UnsafeSwitch } from '../sim/index.ts';
 import type { BilingualText } from './types.ts';
 
-/** The id of the first lesson, which has no number and no challenge. */
+/** The id of the first lesson, which has no challenge. */
 export const INTRO_ID = 'intro';
 
 /** The introduction's sections, by the `id` of the caption that begins each. */

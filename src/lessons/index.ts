@@ -2,7 +2,7 @@
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import catalogJson from './compiled/heads.json';
-import { INTRO_ID, PATHS, type PathId } from './course.ts';
+import { PATHS, type PathId } from './course.ts';
 import type { BilingualText, Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';
@@ -37,25 +37,6 @@ export const CATALOG: Catalog = catalogJson;
 /** The introduction is the first lesson, and the others are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
-/**
- * A lesson's number on the path, or else in the whole course, from 1. It is 0 for the introduction, and for a lesson that is not
- * there.
- */
-export function lessonNumber(id: string, path?: PathId): number {
-  const numbered = lessonsOf(path).filter((lesson) => lesson.id !== INTRO_ID);
-  return numbered.findIndex((lesson) => lesson.id === id) + 1;
-}
-
-/** A lesson's title in a list, after its number if it has one. */
-export function numberedTitle(
-  { id, title }: Pick<LessonSummary, 'id' | 'title'>,
-  language: keyof BilingualText,
-  path?: PathId,
-): string {
-  const number = lessonNumber(id, path);
-  return number === 0 ? title[language] : `${number}. ${title[language]}`;
-}
-
 /** @param path undefined: the whole course */
 export function lessonsOf(path: PathId | undefined): readonly LessonSummary[] {
   return path === undefined ? LESSONS : PATHS[path].lessons.flatMap((id) => LESSONS.filter((lesson) => lesson.id === id));
@@ -70,6 +51,11 @@ export function lessonAfter(id: string, path?: PathId): LessonSummary | undefine
 /** Loads the lesson's chunk. Rejects if `id` is not in {@link LESSONS}. */
 export async function loadLesson(id: string): Promise<Lesson> {
   return (await import('./load.ts')).loadLesson(id);
+}
+
+/** Loads the solution of a lesson's challenge. Undefined if the lesson has no challenge. */
+export async function loadSolution(id: string): Promise<BilingualText | undefined> {
+  return (await import('./solutions.ts')).SOLUTIONS[id];
 }
 
 /** Loads the drill's chunk. Rejects if `id` is not in {@link DRILLS}. */

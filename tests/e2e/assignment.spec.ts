@@ -23,8 +23,9 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   const link = await test.step('the teacher makes the link', async () => {
     await chooseMenuItem(page, 'teach', 'assignments');
     await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
+    await expect(page.getByRole('dialog')).toContainText('Students can start over, which erases their first answers.');
     await page.getByText('Lessons and their challenges').click();
-    await page.getByRole('checkbox', { name: /\d\. The leader crashes/ }).check();
+    await page.getByRole('checkbox', { name: /^The leader crashes/ }).check();
     await page.getByRole('checkbox', { name: 'Challenge: The leader crashes' }).check();
     await page.getByText('Your own questions').click();
     await button(page, 'Add a question').click();

@@ -200,7 +200,7 @@ test('the draft of an assignment keeps the changes of both tabs', async ({ page,
     await tab.getByText('Lessons and their challenges').click();
   }
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
-  await page.getByRole('checkbox', { name: /\d\. The leader crashes/ }).check();
+  await page.getByRole('checkbox', { name: /^The leader crashes/ }).check();
   await expect(other.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
   await expect(other.getByText('1 task, about')).toBeVisible();
   await other.getByRole('checkbox', { name: 'Challenge: The leader crashes' }).check();

@@ -183,7 +183,7 @@ test('branches are stored with their run', async ({ page }) => {
     const others = tree.getByRole('button', { name: /^n4 crashed at/ });
 
     await openFromCatalog(page, 'L02');
-    await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
+    await expect(page.getByRole('region', { name: /^Lesson: Why 2N/ })).toBeVisible();
     await expect(tree).toHaveCount(0);
     await page.reload();
     await leaveLessonButton(page).click();

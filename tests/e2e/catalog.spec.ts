@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { resetTab, test } from './fixtures.ts';
-import { openPage } from './helpers.ts';
-import { learnButton, showAllControls, showAllPractice, tabTo } from './navigation.ts';
+import { openPage, typeLine } from './helpers.ts';
+import { learnButton, openCatalogSection, openFromCatalog, showAllControls, showAllPractice, tabTo } from './navigation.ts';
 
 for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height: 600 }, phone: { width: 390, height: 664 } })) {
   test.describe(`on a ${screen}`, () => {
@@ -61,28 +61,28 @@ for (const [screen, viewport] of Object.entries({ laptop: { width: 1280, height:
 
       await test.step('a path', async () => {
         await button(/^Use etcd/).click();
-        await expect(catalog.getByRole('region', { name: 'Use etcd' })).toContainText('7. How Kubernetes uses etcd');
+        await expect(catalog.getByRole('region', { name: 'Use etcd' })).toContainText('How Kubernetes uses etcd');
         await button('Operators').click();
         await expect(button('Start: Why 2N+1?')).toBeVisible();
         await expect(catalog.getByRole('region', { name: 'Operators' })).toContainText('Turn off CheckQuorum');
-        await button('1. Why 2N+1?').click();
-        await expect(page.locator('[data-lesson]')).toHaveAccessibleName('Lesson 1: Why 2N+1?');
+        await button(/^Why 2N\+1\?/).click();
+        await expect(page.locator('[data-lesson]')).toHaveAccessibleName('Lesson: Why 2N+1?');
         await showAllControls(page);
       });
 
       const header = page.locator('[data-region="challengeHeader"]');
       await test.step('a challenge opens without its lesson', async () => {
-        await choose(/^Why 2N\+1\?.*Challenge/);
-        await expect(header).toContainText('Challenge Why 2N+1?');
+        await choose(/^One write, two phases.*Challenge/);
+        await expect(header).toContainText('Challenge One write, two phases');
         await expect(page.locator('[data-challenge="open"]')).toBeVisible();
         await expect(page.locator('[data-lesson]')).toHaveCount(0);
         await header.getByRole('button', { name: 'Leave the challenge' }).click();
         await expect(page.locator('[data-challenge]')).toHaveCount(0);
       });
 
-      await choose('Every write fails');
+      await choose('A member does not come back');
       await expect(page.locator('[data-region="operator"] [data-challenge]')).toBeVisible();
-      await expect(header).toContainText('Incident drill Every write fails');
+      await expect(header).toContainText('Incident drill A member does not come back');
     });
   });
 }
@@ -143,4 +143,31 @@ test('a shared lesson is in My lessons without its tab, returns with Undo, and i
   await expect(notes.getByText('n1 is the leader.')).toBeVisible();
   await expect(lesson).toBeVisible();
   await notes.close();
+});
+
+test('a challenge from Practice proposes no action, shows its solution on request, and leads to the next', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const header = page.locator('[data-region="challengeHeader"]');
+  await openCatalogSection(page, 'practice');
+  await expect(page.getByRole('region', { name: 'Solve a problem' }).locator('[data-item="mystery"]')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await openFromCatalog(page, 'challenge-L08');
+  await expect(page.locator('[data-cluster-action="heal"]')).toBeVisible();
+  await expect(page.locator('[data-cluster-action][data-primary]')).toHaveCount(0);
+
+  await openFromCatalog(page, 'challenge-L18');
+  await expect(header).toContainText('/cron/jobs');
+  await expect(button('Solution')).toHaveCount(0);
+  await button('Hint').click();
+  while (await button('Next hint').isVisible()) await button('Next hint').click();
+  await button('Solution').click();
+  await expect(page.getByRole('dialog', { name: 'Solution' })).toContainText('put /cron/jobs2 report');
+  await page.keyboard.press('Escape');
+  await typeLine(page, 'put /cron/jobs2 report');
+  await button('Next challenge').click();
+  await expect(header).toContainText('Leases: keys that expire');
+  await expect(page.locator('[data-challenge="open"]')).toBeFocused();
 });

@@ -95,7 +95,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   const tryIt = page.getByRole('button', { name: 'Try the challenge' });
   await expect(tryIt, 'it takes the place of Next').toBeFocused();
   await tryIt.click();
-  await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
+  await expect(page.getByRole('region', { name: 'Lesson: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
   // An action that is not allowed is not offered.
   await expect(page.locator('[data-challenge="open"]')).toBeVisible();
   await expect(actionButton(page, 'put')).toBeVisible();
@@ -180,7 +180,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await expect(keys).toBeVisible();
   await serveReleasedLesson(page, 'L01');
   await openFromCatalog(page, 'L01');
-  const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
+  const lesson = page.getByRole('region', { name: 'Lesson: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 7' })).toBeVisible();
   await expect(keys).toHaveCount(0);
   await expect.poll(() => lastAnnouncement(page)).toMatch(/^You are the client/);

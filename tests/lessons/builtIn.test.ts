@@ -18,7 +18,7 @@ import {
 import { playScene, withBackup } from '../../src/compiler/compile.ts';
 import type { SceneSource } from '../../src/compiler/readLessonFile.ts';
 import type { ReportEntry } from '../../src/compiler/report.ts';
-import { DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
+import { DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson, loadScene, loadSolution, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';
 import { IS_EXHAUSTIVE } from '../scale.ts';
@@ -77,6 +77,7 @@ describe.each(LESSONS)('$id', ({ id }) => {
     expect(failuresOf(compiled.report)).toEqual([]);
     const { solution = [], wrongSolution = [], hints = [] } = source.challenge ?? {};
     expect([solution, wrongSolution, hints].map((list) => list.length > 0)).toEqual(Array(3).fill(id !== INTRO_ID));
+    expect((await loadSolution(id)) !== undefined, 'solutions.ts words the solution').toBe(id !== INTRO_ID);
     await expectTolerant(source.scenes);
   });
   it('plays to its digests', async () => {

@@ -1,17 +1,7 @@
 /** docs/curriculum.md lists exactly the catalog, and the paths through the course are consistent. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import {
-  DRILLS,
-  LESSONS,
-  lessonAfter,
-  lessonNumber,
-  lessonsOf,
-  loadLesson,
-  PATH_IDS,
-  PATHS,
-  SCENES,
-} from '../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonAfter, lessonsOf, loadLesson, PATH_IDS, PATHS, SCENES } from '../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../src/practice/index.ts';
 import { ETCD_SWITCHES, PAPER_SWITCHES } from '../../src/sim/index.ts';
 import { CLUSTER_PRESETS } from '../../src/sim/run/clusterKind.ts';
@@ -32,7 +22,7 @@ function rowsOf(heading: string, page = PAGE): readonly (readonly string[])[] {
 
 it('lists the lessons, the drills, the scenes and the switches', () => {
   expect(rowsOf('Lessons')).toEqual(
-    LESSONS.map(({ id, title, minutes }) => [`${lessonNumber(id) || id}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
+    LESSONS.map(({ id, title, minutes }) => [linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
   );
   expect(rowsOf('Incident drills').map((row) => row.slice(0, -1))).toEqual(
     DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
@@ -46,7 +36,7 @@ it('lists the lessons, the drills, the scenes and the switches', () => {
 it('lists each path with its lessons and minutes', () => {
   expect(rowsOf('Paths').map(([, lessons, minutes]) => [lessons, minutes])).toEqual(
     PATH_IDS.map(lessonsOf).map((lessons) => [
-      lessons.map(({ id }) => lessonNumber(id) || id).join(', '),
+      lessons.map(({ title }) => title.en).join('; '),
       `${sum(lessons.map(({ minutes }) => minutes))}`,
     ]),
   );

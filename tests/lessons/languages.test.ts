@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { median } from '../../scripts/bench/median.ts';
 import { isShortText } from '../../src/base/index.ts';
-import { type BilingualText, LESSONS, lessonNumber, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
+import { type BilingualText, INTRO_ID, LESSONS, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
 import type { Mark, MarkText } from '../../src/runs/index.ts';
 import { mentionsByStop } from './mentions.ts';
 
@@ -58,8 +58,8 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
   });
 });
 
-it('has a median of at most 18 English words in the captions and questions of the numbered lessons', async () => {
-  const lessons = await Promise.all(LESSONS.filter(({ id }) => lessonNumber(id) > 0).map(({ id }) => loadLesson(id)));
+it('has a median of at most 18 English words in the captions and questions of the lessons after the introduction', async () => {
+  const lessons = await Promise.all(LESSONS.filter(({ id }) => id !== INTRO_ID).map(({ id }) => loadLesson(id)));
   const marks = lessons.flatMap(({ scenes }) => scenes.flatMap((scene) => scene.marks));
   expect(median(marks.map(({ text }) => (text as BilingualText).en.split(' ').length))).toBeLessThanOrEqual(18);
 });

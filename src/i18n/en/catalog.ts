@@ -87,6 +87,7 @@ export const catalog = {
   showFewer: 'Show fewer',
   challenges: { title: 'Challenges', label: 'Challenge', about: 'Bring a cluster to a goal · one for each lesson' },
   drills: { title: 'Incident drills', label: 'Incident drill', about: 'Diagnose and repair a broken cluster' },
+  mysteries: { title: 'Find the bug', label: 'Lab', about: 'Pick the decision that breaks a rule of Raft' },
   exercises: { title: 'Exercises', label: 'Exercise', about: 'Apply the rules · about 1 min a question' },
   scenes: { title: 'Scenes', label: 'Scene', about: 'Experiment on a prepared cluster · about 5 min each' },
   exhibits: { title: 'Demonstrations', label: 'Demonstration', about: 'Try out one idea · about 3 min each' },

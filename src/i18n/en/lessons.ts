@@ -2,7 +2,7 @@
 import { plural } from './lists.ts';
 
 export const lessons = {
-  region: (number: number, title: string) => (number === 0 ? title : `Lesson ${number}: ${title}`),
+  region: (title: string) => `Lesson: ${title}`,
   step: (step: number, steps: number) => `Step ${step} of ${steps}`,
   section: (number: number, title: string) => `Part ${number}: ${title}`,
   continueAt: (step: number) => `Continue at step ${step}`,

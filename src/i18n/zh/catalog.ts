@@ -87,6 +87,7 @@ export const catalog: typeof english = {
   showFewer: '收起',
   challenges: { title: '挑战', label: '挑战', about: '操作集群，达成目标 · 每课一个' },
   drills: { title: '故障演练', label: '故障演练', about: '排查并修复出了问题的集群' },
+  mysteries: { title: '找 bug', label: '实验', about: '找出违反 Raft 规则的那个决定' },
   exercises: { title: '练习', label: '练习', about: '运用规则做题 · 每题约 1 分钟' },
   scenes: { title: '场景', label: '场景', about: '在预设的集群上自由操作 · 每个约 5 分钟' },
   exhibits: { title: '演示', label: '演示', about: '动手理解一个概念 · 每个约 3 分钟' },

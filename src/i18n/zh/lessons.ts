@@ -2,7 +2,7 @@
 import type { lessons as english } from '../en/lessons.ts';
 
 export const lessons: typeof english = {
-  region: (number, title) => (number === 0 ? title : `第 ${number} 课：${title}`),
+  region: (title) => `课程：${title}`,
   step: (step, steps) => `第 ${step} 步，共 ${steps} 步`,
   section: (number, title) => `第 ${number} 节：${title}`,
   continueAt: (step) => `从上次的第 ${step} 步继续`,

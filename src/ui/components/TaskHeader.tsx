@@ -7,7 +7,7 @@ import { RegionHeading } from './outline/RegionHeading.tsx';
 import styles from './TaskHeader.module.css';
 
 interface TaskHeaderProps extends Omit<ComponentProps<'section'>, 'className' | 'title'> {
-  /** Stands before the title in bold, such as a lesson's number. */
+  /** Stands before the title in bold, such as the word Challenge. */
   readonly prefix?: string | undefined;
   readonly title: ReactNode;
   readonly state: ReactNode;

@@ -1,14 +1,14 @@
 /** Opens built-in content by kind and id, from a menu, a list or a URL parameter (`?lesson=`, `?drill=`, `?scene=`, `?lab=`). */
 
 import { isOwnLessonId } from '../../base/index.ts';
-import { DRILLS, LESSONS, loadDrill, loadLabRun, loadLesson, loadScene, SCENES } from '../../lessons/index.ts';
+import { DRILLS, LESSONS, loadLabRun, loadScene, SCENES } from '../../lessons/index.ts';
 import { isUnsafeSwitch } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { SCENE } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { openSaved } from '../session/importRun.ts';
 import { beginOpenRequest } from '../session/openRequests.ts';
-import { openChallenge } from './challenge/openChallenge.ts';
+import { openBuiltInChallenge } from './challenge/openChallenge.ts';
 import { openMystery } from './lab/mystery/openMystery.ts';
 import { openLesson } from './lessons/openLesson.ts';
 import { followFirstKey } from './lessons/player/followFirstKey.ts';
@@ -26,11 +26,7 @@ const CONTENT: Readonly<Record<ContentLink['kind'], Open>> = {
     if (signal.aborted) return;
     openSaved(app, { ...scene, title: title[languageOf(app)] }, { activity: { type: 'scene', task: id }, signal });
   }),
-  drill: fromList(DRILLS, async (app, { id }, signal) => {
-    const { title, story, challenge } = await loadDrill(id);
-    if (signal.aborted) return;
-    openChallenge(app, { ...challenge, story, run: { ...challenge.run, title: title[languageOf(app)] } }, { activity: SCENE });
-  }),
+  drill: fromList(DRILLS, (app, { id }, signal) => openBuiltInChallenge(app, { kind: 'drill', id }, signal)),
   async lab(app, name, signal) {
     const mystery = /^mystery(?:-(\d+))?$/.exec(name);
     if (mystery !== null) return openMystery(app, Number(mystery[1] ?? 1), signal);
@@ -51,18 +47,6 @@ export async function openContent(app: AppServices, link: ContentLink, signal = 
         ? await (await import('./lessons/ownLessons.ts')).openStoredLesson(app, link.id, signal)
         : await CONTENT[link.kind](app, link.id.normalize('NFKC').trim().toLowerCase(), signal);
     if (!isKnown) app.overlay.getState().open('unknownLink', link);
-  } catch {
-    app.actions.reportChunkError();
-  }
-}
-
-/** Opens a built-in lesson's challenge without the lesson. */
-export async function openLessonChallenge(app: AppServices, lessonId: string): Promise<void> {
-  const signal = beginOpenRequest(app);
-  try {
-    const { title, challenge } = await loadLesson(lessonId);
-    if (signal.aborted || challenge === undefined) return;
-    openChallenge(app, { ...challenge, run: { ...challenge.run, title: title[languageOf(app)] } }, { activity: SCENE });
   } catch {
     app.actions.reportChunkError();
   }

@@ -2,7 +2,7 @@
 /** The pages of Learn, and where Start or Continue leads. */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
-import { DRILLS, LESSONS, lessonNumber, lessonsOf, loadLesson, PATH_IDS, SCENES } from '../../../src/lessons/index.ts';
+import { DRILLS, LESSONS, lessonsOf, loadLesson, PATH_IDS, SCENES } from '../../../src/lessons/index.ts';
 import { EXERCISE_KINDS } from '../../../src/practice/index.ts';
 import { UNSAFE_SWITCHES } from '../../../src/sim/index.ts';
 import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
@@ -38,17 +38,12 @@ test('Practice lists the challenge of every lesson that has one, and marks those
   expect(idsOf(rows?.filter(({ details }) => details?.includes(ENGLISH.catalog.isDone)))).toEqual(['challenge-L05']);
 });
 
-test.each([undefined, ...PATH_IDS])('the lessons of the path %s count from 1, and no other has a number', (path) => {
-  const ids = idsOf(lessonsOf(path)).filter((id) => id !== 'intro');
-  expect(ids.map((id) => lessonNumber(id, path))).toEqual(ids.map((_, i) => i + 1));
-  expect(idsOf(LESSONS).filter((id) => !ids.includes(id) && lessonNumber(id, path) !== 0)).toEqual([]);
-});
-
-test('a newcomer sees only the numbers of the path that Learn opens with', () => {
+test.each([undefined, ...PATH_IDS])('a lesson has the same title on the path %s as everywhere else', (path) => {
   const context = { app: createInlineApp(false), messages: ENGLISH, language: 'en', progress: {} } as const;
-  const hasNumbers = (path?: 'beginners') =>
-    lessonsPage(context, path).sections?.some(({ rows }) => rows.some(({ title }) => /^\d/.test(title)));
-  expect([hasNumbers('beginners'), hasNumbers()]).toEqual([true, false]);
+  const rows = lessonsPage(context, path).sections?.flatMap((section) =>
+    section.rows.filter(({ link }) => link?.kind === 'lesson'),
+  );
+  expect(rows?.map(({ title }) => title)).toEqual(lessonsOf(path).map(({ title }) => title.en));
 });
 
 test('a path continues from the lesson that the user was in last', () => {

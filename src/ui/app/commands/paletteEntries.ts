@@ -2,7 +2,7 @@
  * Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages.
  */
 import type { Messages } from '../../../i18n/index.ts';
-import { DRILLS, LESSONS, lessonNumber, numberedTitle, SCENES } from '../../../lessons/index.ts';
+import { DRILLS, INTRO_ID, LESSONS, lessonsOf, SCENES } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -135,14 +135,14 @@ const learn: CommandGroup = ({ app, language, messages }) => [
   })),
 ];
 
-/** As in Learn, a lesson has its number on the path, and opening it chooses that path. */
+/** As in Learn, opening a lesson of the path chooses that path. */
 const lessons: CommandGroup = ({ app, language }) => {
   const path = pathInLearn();
   return LESSONS.map(({ id, title }) => ({
     id,
-    text: numberedTitle({ id, title }, language, path),
+    text: title[language],
     run() {
-      if (path !== undefined && lessonNumber(id, path) > 0) pathChoice.write(path);
+      if (path !== undefined && id !== INTRO_ID && lessonsOf(path).some((lesson) => lesson.id === id)) pathChoice.write(path);
       return openLesson(app, id);
     },
   }));

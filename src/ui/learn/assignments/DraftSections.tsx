@@ -19,7 +19,6 @@ import { ownLessons } from '../../persistence/storedLessons.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
-import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './Assignments.module.css';
 import { estimateMinutes, itemsIn, ownChallengeOf, sortedOwnLessons } from './assignmentDraft.ts';
 
@@ -74,7 +73,7 @@ export function LessonsAndDrills({ draft: { picks }, onChange }: SectionProps) {
     rows.filter(({ id, hasChallenge }) => hasChallenge && picks.challenge.includes(id)).length;
   const lessonRow = ({ id, title, minutes, hasChallenge }: LessonRow) => (
     <div key={id} className={styles.pick}>
-      {checkbox('lesson', id, withMinutes(titleInCourse({ id, title }, language), minutes))}
+      {checkbox('lesson', id, withMinutes(title[language], minutes))}
       {hasChallenge && checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
     </div>
   );

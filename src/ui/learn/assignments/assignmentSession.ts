@@ -102,7 +102,6 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       ? {
           lesson: { ...item, id: `${digest}/${index}` },
           copyOf: item.id,
-          number: index + 1,
           backToTasks,
           answers: () => progress.sync().items[index]?.answers.map((choice) => indexesOf(choice)[0]) ?? [],
           commit: (question, chosen) => answer(index, question, chosen),

@@ -1,12 +1,12 @@
 /** Builds the pages of Learn for a path and for all lessons: sections of rows, with their texts, progress and actions. */
 import type { Language, Messages } from '../../../i18n/index.ts';
-import { CHAPTERS, DRILLS, type LessonSummary, lessonsOf, numberedTitle, PATHS, type PathId } from '../../../lessons/index.ts';
+import { CHAPTERS, DRILLS, type LessonSummary, lessonsOf, PATHS, type PathId } from '../../../lessons/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
 import { isInProgress, type ProgressByLesson } from '../../persistence/courseProgress.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { pathChoice, pathInLearn } from '../lessons/storedPath.ts';
+import { pathChoice } from '../lessons/storedPath.ts';
 import { openContent } from '../openContent.ts';
 import { nextLesson } from './nextLesson.ts';
 
@@ -49,8 +49,6 @@ export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage
   const texts = messages.catalog;
   const questions: Readonly<Record<string, string>> = texts.questions;
   const lessons = lessonsOf(path);
-  // While Learn opens with a path, a lesson has only its number on that path.
-  const isNumbered = path !== undefined || pathInLearn() === undefined;
   const next = nextLesson(lessons, progress);
   const doneCount = lessons.filter(({ id }) => progress[id]?.isDone).length;
   const totalMinutes = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
@@ -66,7 +64,7 @@ export function lessonsPage(context: CatalogContext, path?: PathId): CatalogPage
     const isStarted = isInProgress(progress[id]);
     return {
       id,
-      title: isNumbered ? numberedTitle(lesson, language, path) : lesson.title[language],
+      title: lesson.title[language],
       description: questions[id],
       details: [
         isDone && texts.isDone,

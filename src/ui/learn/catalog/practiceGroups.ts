@@ -4,7 +4,7 @@ import { EXERCISE_KINDS, type ExerciseKind } from '../../../practice/index.ts';
 import { listSwitches } from '../../components/unsafe/switchTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
-import { openLessonChallenge } from '../openContent.ts';
+import { openBuiltInChallenge } from '../challenge/openChallenge.ts';
 import { openPractice, practiceOf, scoreOf } from '../practice/state/practiceStore.ts';
 import { type CatalogContext, type CatalogRow, drillRows, labRows, linkedRow } from './catalogPages.ts';
 
@@ -40,6 +40,7 @@ export function practiceGroups(context: CatalogContext): readonly PracticeGroup[
       kinds: [
         { ...texts.challenges, rows: challengeRows(context) },
         { ...texts.drills, rows: drillRows(context) },
+        { ...texts.mysteries, rows: [linkedRow(context.app, 'lab', 'mystery', context.messages.mystery.title)] },
       ],
     },
     {
@@ -82,7 +83,7 @@ function challengeRows({ app, messages, language, progress }: CatalogContext): r
     id: `challenge-${id}`,
     title: title[language],
     details: [progress[id]?.isMet === true && messages.catalog.isDone],
-    open: () => void openLessonChallenge(app, id),
+    open: () => void openBuiltInChallenge(app, { kind: 'lesson', id }).catch(app.actions.reportChunkError),
   }));
 }
 
@@ -103,7 +104,6 @@ function allLabRows(context: CatalogContext): readonly CatalogRow[] {
   const switches = TOPIC_IDS.flatMap((id) => listSwitches(({ topic }) => topic === id, 'position'));
   return [
     { id: 'lab', title: messages.topbar.labCommand.text, open: () => app.overlay.getState().open('lab') },
-    linkedRow(app, 'lab', 'mystery', messages.mystery.title),
     ...labRows(context, switches),
   ];
 }

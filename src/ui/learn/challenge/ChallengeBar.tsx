@@ -14,7 +14,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useLanguage, useTimedFrame } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useLanguage, useTimedFrame } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
@@ -23,7 +23,10 @@ import { useIsWaitingToStart } from './ChallengeHeader.tsx';
 import { useChallengeTitle } from './ChallengeTitle.ts';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
+import { NextChallengeButton } from './NextChallengeButton.tsx';
 import { RunbookButton } from './RunbookButton.tsx';
+import { SolutionButton } from './SolutionButton.tsx';
+import { useBuiltInChallenge } from './useBuiltInChallenge.ts';
 
 /** How a layout folds the card. Folded, it is brief, and a verdict takes the place of the task. */
 export interface TaskFold {
@@ -68,6 +71,9 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
   const isWaiting = useIsWaitingToStart();
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
+  const builtIn = useBuiltInChallenge(challenge);
+  const isEmbedded = useArrangement((shown) => shown.isEmbedded);
+  const isFromPractice = useActivity(({ type }) => type === 'scene') && !isEmbedded;
   useTaskAnnouncement(challenge);
   // Feedback on an earlier step stays on screen, but spoken again it would sound as if the latest step were wrong.
   const isOutdated = isMissEarlier && verdict === undefined;
@@ -81,6 +87,8 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
   const rules = verdict === undefined && <Rules challenge={challenge} left={hasClock ? left : undefined} />;
   const hasPassed = verdict !== undefined && isPassed(verdict);
   const shownHint = hasPassed || (isAlwaysBrief && verdict !== undefined) ? undefined : hints[hint];
+  // Many attempts never fail, so the solution also follows the last hint.
+  const offersSolution = builtIn !== undefined && !hasPassed && (verdict !== undefined || hint === hints.length - 1);
   // A hint takes the story's room.
   const hasStory = !isBrief && !hasPassed && shownHint === undefined;
   const header = (
@@ -120,6 +128,10 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
           {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
         </Button>
       )}
+      {offersSolution && builtIn.kind === 'lesson' && <SolutionButton lessonId={builtIn.id} />}
+      {offersSolution && challenge.runbook && (
+        <RunbookButton runbook={challenge.runbook} label={texts.solution} isPrimary={false} />
+      )}
       {!solution && (challenge.story || drawn.headline || drawn.card) && (
         <Button
           data-action="revealChallenge"
@@ -144,6 +156,9 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
         </Button>
       )}
       {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
+      {verdict !== undefined && isFromPractice && builtIn && (
+        <NextChallengeButton current={builtIn} isPrimary={hasPassed && challenge.runbook === undefined} />
+      )}
       {rules}
     </>
   );

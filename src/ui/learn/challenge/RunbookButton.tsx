@@ -18,13 +18,19 @@ interface RunbookProps {
   readonly runbook: NonNullable<Challenge['runbook']>;
 }
 
-export function RunbookButton({ runbook, isPrimary }: RunbookProps & { readonly isPrimary: boolean }) {
+interface RunbookButtonProps extends RunbookProps {
+  readonly isPrimary: boolean;
+  /** Omitted: the dialog's title. */
+  readonly label?: string;
+}
+
+export function RunbookButton({ runbook, isPrimary, label }: RunbookButtonProps) {
   const { title } = useMessages().challenge.runbook;
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <Button kind={isPrimary ? 'primary' : undefined} data-action="runbook" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {title}
+        {label ?? title}
       </Button>
       {/* The portal keeps the banner's styles out of the dialog. */}
       {isOpen &&

@@ -12,7 +12,7 @@ import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { findLesson } from '../../persistence/storedLessons.ts';
 import { isSameLesson, listStoredLessons } from '../lessons/ownLessons.ts';
 import type { PlayedLesson } from '../lessons/player/assignedLesson.ts';
-import { chosenPath, pathChoice, titleInCourse } from '../lessons/storedPath.ts';
+import { chosenPath, pathChoice } from '../lessons/storedPath.ts';
 import { beginClass } from './classSession.ts';
 import { notesUrl, openNotes } from './notesWindow.ts';
 import styles from './StartClassDialog.module.css';
@@ -40,7 +40,7 @@ export function StartClassDialog() {
       return { key: path, path, lesson: lessons[0]?.id, text: messages.path(catalog.paths[path].name, lessons.length) };
     }),
     [catalog.lessons.title]: LESSONS.map((lesson) => {
-      return { key: lesson.id, lesson: lesson.id, text: messages.lesson(titleInCourse(lesson, language), lesson.minutes) };
+      return { key: lesson.id, lesson: lesson.id, text: messages.lesson(lesson.title[language], lesson.minutes) };
     }),
   };
   const choices = Object.values(groups).flat();

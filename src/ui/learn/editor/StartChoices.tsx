@@ -7,7 +7,6 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useOverlay } from '../../core/hooks.ts';
 import { exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
-import { titleInCourse } from '../lessons/storedPath.ts';
 import styles from './LessonEditor.module.css';
 import { addDraft, randomId } from './lessonDrafts.ts';
 import type { EditorTools } from './loadEditorTools.ts';
@@ -62,7 +61,7 @@ export function StartChoices({ tools }: { readonly tools: EditorTools }) {
         <select aria-label={texts.original} value={original} onChange={({ target }) => setOriginal(target.value)}>
           {LESSONS.map((lesson) => (
             <option key={lesson.id} value={lesson.id}>
-              {titleInCourse(lesson, language)}
+              {lesson.title[language]}
             </option>
           ))}
         </select>

@@ -1,12 +1,12 @@
 /** The lesson header: its title, the progress and the button to leave. */
 
-import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
-import { type BilingualText, INTRO_ID, INTRO_SECTIONS, lessonNumber } from '../../../lessons/index.ts';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { type BilingualText, INTRO_ID, INTRO_SECTIONS } from '../../../lessons/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import styles from '../../components/TaskHeader.module.css';
 import { TaskHeader } from '../../components/TaskHeader.tsx';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
-import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
@@ -17,7 +17,6 @@ import { ChallengeStatus } from '../challenge/ChallengeHeader.tsx';
 import { isHandedOver, type LessonState } from './player/lessonState.ts';
 import { readingTime } from './readingTime.ts';
 import { stepPlainText } from './stepPlainText.ts';
-import { chosenPath } from './storedPath.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 /** @param children the layout's buttons */
@@ -39,9 +38,6 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   const language = useLanguage();
   const player = useLessonPlayer();
   const { lesson, where, isTakenOver } = current;
-  // Learn and Class mode change the path, so it is read again when a dialog closes.
-  const path = useSyncExternalStore(useApp().overlay.subscribe, chosenPath);
-  const number = current.assigned?.number ?? lessonNumber(lesson.id, path);
   const title = localize(language, lesson.title);
   const hasEnding = isHandedOver(current);
   const sections = lesson.id === INTRO_ID && !hasEnding ? sectionsReached(current) : [];
@@ -57,12 +53,11 @@ function HeaderContent({ current, children }: { readonly current: LessonState; r
   return (
     <TaskHeader
       ref={container}
-      aria-label={messages.region(number, title)}
+      aria-label={messages.region(title)}
       data-lesson={lesson.id}
       data-step={current.at}
       data-where={where}
       data-handed-over={hasEnding || undefined}
-      prefix={number > 0 ? String(number) : undefined}
       title={
         <>
           {section && form === 'compact' ? '' : `${title} `}

@@ -1,7 +1,6 @@
 /** Persists the chosen path through the course in localStorage. */
 
-import type { Language } from '../../../i18n/index.ts';
-import { INTRO_ID, type LessonSummary, lessonAfter, numberedTitle, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import { INTRO_ID, type LessonSummary, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { readProgress } from '../../persistence/courseProgress.ts';
 import { oneOf } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
@@ -20,11 +19,6 @@ export function chosenPath(): PathId | undefined {
 export function pathInLearn(): PathId | undefined {
   const isNewcomer = Object.keys(readProgress()).every((id) => id === INTRO_ID);
   return pathChoice.read() === undefined && isNewcomer ? 'beginners' : chosenPath();
-}
-
-/** For a list in the order of the course. It has no numbers while a path is chosen, because that has its own. */
-export function titleInCourse(lesson: Pick<LessonSummary, 'id' | 'title'>, language: Language): string {
-  return chosenPath() === undefined ? numberedTitle(lesson, language) : lesson.title[language];
 }
 
 export function nextOnPath(id: string): LessonSummary | undefined {

@@ -1,12 +1,10 @@
 /** Names the lesson that prepares for an exercise, and opens it. */
-import { numberedTitle } from '../../../lessons/index.ts';
 import type { ExerciseKind } from '../../../practice/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { readProgress } from '../../persistence/courseProgress.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { prerequisiteOf } from '../lessons/prerequisites.ts';
-import { chosenPath } from '../lessons/storedPath.ts';
 import styles from './PrerequisiteLink.module.css';
 
 interface PrerequisiteLinkProps {
@@ -28,7 +26,7 @@ export function PrerequisiteLink({ kind, onLeave }: PrerequisiteLinkProps) {
   return (
     <button type="button" className={styles.link} data-prerequisite={lesson.id} onClick={open}>
       {isDone ? texts.finishedPrerequisite : texts.prerequisite}
-      <u>{numberedTitle(lesson, language, chosenPath())}</u>
+      <u>{lesson.title[language]}</u>
     </button>
   );
 }

@@ -74,7 +74,6 @@ describe('the command table', { tags: 'long' }, () => {
       drills: 'learn/catalog',
       'figure 7': 'learn/figure7',
       图8: 'learn/figure8',
-      'lesson 4': 'lessons/L20',
       '1/50': 'speed/1/50',
       timeline: 'views/timeline',
       'maximize view': 'view/maximize-view',

@@ -128,18 +128,15 @@ it('has no disabled command that a challenge does not offer', () => {
   expect(entriesOf(app).filter(({ key }) => /\/(heal|start|resume|rejoin|again)/.test(key))).toEqual([]);
 });
 
-it('shows a lesson with the number that Learn opens with, and without its id', () => {
+it('shows a lesson without a number or its id, on any path', () => {
   const app = createApp();
-  const lesson = (id: string) => entriesOf(app).find(({ key }) => key === `lessons/${id}`)?.command;
-  expect(lesson('L25')?.text).toMatch(/^1\. /);
-  expect(lesson('L03')).toEqual({
-    id: 'L03',
-    text: expect.not.stringMatching(/\d/),
-    reveals: 'nothing',
-    run: expect.any(Function),
-  });
-  pathChoice.write('raftBasics');
-  expect(lesson('L03')?.text).toMatch(/^5\. /);
-  pathChoice.write('all');
-  expect(lesson('L03')?.text).toMatch(/^7\. /);
+  for (const path of ['raftBasics', 'all'] as const) {
+    pathChoice.write(path);
+    expect(entriesOf(app).find(({ key }) => key === 'lessons/L03')?.command).toEqual({
+      id: 'L03',
+      text: expect.not.stringMatching(/\d/),
+      reveals: 'nothing',
+      run: expect.any(Function),
+    });
+  }
 });

@@ -89,7 +89,6 @@ test('in every lesson, a committed answer unlocks the steps up to the next quest
     const assigned: AssignedLesson = {
       lesson,
       copyOf: id,
-      number: 1,
       backToTasks: { id: 'backToTasks', label: () => '', run: undefined },
       answers: () => givenAnswers,
       commit: () => {},

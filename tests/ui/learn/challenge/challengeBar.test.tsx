@@ -2,12 +2,13 @@
 /** A challenge's header has a title that is safe to show. Its bar has a clock only if time matters, and marks outdated feedback. */
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import type { Challenge } from '../../../../src/lessons/index.ts';
+import { type Challenge, loadLesson } from '../../../../src/lessons/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, MessagesProvider } from '../../../../src/ui/core/appContext.tsx';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { ChallengeBar } from '../../../../src/ui/learn/challenge/ChallengeBar.tsx';
 import { ChallengeHeader } from '../../../../src/ui/learn/challenge/ChallengeHeader.tsx';
+import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
 import { releasedLesson } from '../../../released/course.ts';
 import { createTestRoot } from '../../testRoot.ts';
@@ -88,4 +89,25 @@ test('feedback is marked as earlier after the action that ends its condition', a
   expect(feedback).toMatch(/three/);
   expect((await look()).reset, 'the reset is no verdict').toBe('Start over');
   expect(await resultAfter(() => app.actions.start(3))).toBe(`About an earlier step: “${feedback}”`);
+});
+
+test('a failed built-in challenge offers its solution and the next challenge, except in homework', async () => {
+  const app = createInlineApp(false);
+  const { challenge = expect.unreachable() } = await loadLesson('L08');
+  openChallenge(app, challenge, { activity: SCENE });
+  await pass(app, 0);
+  const bar = document.createElement('div');
+  createTestRoot(bar, { usesAct: false }).render(
+    <AppProvider app={app}>
+      <MessagesProvider messages={ENGLISH}>
+        <ChallengeBar />
+      </MessagesProvider>
+    </AppProvider>,
+  );
+  const offers = () => ['Solution', 'Next challenge'].filter((label) => bar.textContent.includes(label));
+  challengeSessionOf(app).store.setState({ verdict: { outcome: 'timeout', at: challenge.run.end + challenge.limit } });
+  await until(() => expect(offers()).toEqual(['Solution', 'Next challenge']));
+  app.runs.setRuns({ isInAssignment: true });
+  challengeSessionOf(app).store.setState({ verdict: { outcome: 'timeout', at: challenge.run.end + challenge.limit } });
+  await until(() => expect([bar.textContent.includes('Time is up'), offers()]).toEqual([true, []]));
 });

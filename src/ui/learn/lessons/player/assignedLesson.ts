@@ -18,8 +18,6 @@ export interface AssignedLesson {
   readonly lesson: PlayedLesson;
   /** The built-in lesson that it replaces while the assignment is open. */
   readonly copyOf: string | undefined;
-  /** Its place among the tasks, from 1. */
-  readonly number: number;
   /** Shown at the last step. */
   readonly backToTasks: Continuation;
   /** The first answer to each question, as an index into its answers. */
