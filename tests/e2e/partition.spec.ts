@@ -9,6 +9,7 @@
  * @covers src/console
  */
 import { expect, type Page } from '@playwright/test';
+import { announcementsOf } from './announcements.ts';
 import { expectMemberWorkers, MAIN_FLOW, test } from './fixtures.ts';
 import {
   ACTIVE_PANE,
@@ -91,7 +92,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
     const minority = [leader, follower].sort().join(' ');
     await expect(page.locator(`li[data-island][data-members="${minority}"]`)).toHaveAttribute('data-quorum', 'false');
     await expect(page.locator(`li[data-island][data-members="${others.join(' ')}"]`)).toHaveAttribute('data-quorum', 'true');
-    await expect(page.getByText('Network partitioned')).toBeVisible();
+    await expect.poll(() => announcementsOf(page)).toContain('Network partitioned');
   });
 
   let stale = 0;
