@@ -383,7 +383,7 @@ test('88d38432: a lesson from a link continues in its own version, and homework 
     await button('Back').click();
     await expect(page.locator('[data-answer="B"]')).toHaveAttribute('aria-pressed', 'true');
     await button('Back').click();
-    await expect(stop).toContainText('n1 is the leader.');
+    await expect(page.locator('[data-marked="caption"]')).toContainText('n1 is the leader.');
   });
 
   await test.step("the assignment's link finds the stored work", async () => {
@@ -416,7 +416,7 @@ test('1fda3903: My lessons has the own and the received lesson, and homework wit
         await expect(stop).toHaveAttribute('data-step', String(shown));
         await button('Back').click();
       }
-      await expect(stop).toContainText(caption);
+      await expect(page.locator('[data-marked="caption"]')).toContainText(caption);
     });
   }
 
