@@ -157,6 +157,9 @@ test('a challenge from Practice proposes no action, shows its solution on reques
   await openFromCatalog(page, 'challenge-L08');
   await expect(page.locator('[data-cluster-action="heal"]')).toBeVisible();
   await expect(page.locator('[data-cluster-action][data-primary]')).toHaveCount(0);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.locator('[data-action="side-consoles"]:not([data-kind])')).toBeVisible();
+  await page.setViewportSize({ width: 1366, height: 657 });
 
   await openFromCatalog(page, 'challenge-L18');
   await expect(header).toContainText('/cron/jobs');

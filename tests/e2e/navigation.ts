@@ -96,7 +96,7 @@ export async function showAllControls(page: Page): Promise<void> {
   if (await toggle.isVisible()) await toggle.click();
 }
 
-async function openCatalogSection(page: Page, section: string): Promise<void> {
+export async function openCatalogSection(page: Page, section: string): Promise<void> {
   await showAllControls(page);
   await learnButton(page).click();
   await page.locator(`dialog [data-section="${section}"]`).click();

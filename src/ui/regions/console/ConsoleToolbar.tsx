@@ -38,6 +38,8 @@ export function ConsoleToolbar({
   const isTouch = useIsTouchForm();
   const drawn = useDrawn();
   const hasManySides = useFrame((frame) => frame.islands.length > 2 || groupsIn(networkOf(frame)).length > 2);
+  // A challenge proposes no action.
+  const proposedKind = useRunState(({ annotations }) => (annotations.challenge === undefined ? 'primary' : undefined));
   const showGoCode = () => overlay.getState().open('goCode');
 
   function heal(): void {
@@ -54,7 +56,7 @@ export function ConsoleToolbar({
     menuItems: () => [plainItem('sides', sidesName, onOpenSides)],
     content: (
       <Button
-        kind={isTouch ? 'primary' : 'quiet'}
+        kind={isTouch ? proposedKind : 'quiet'}
         className={styles.sides}
         data-action="side-consoles"
         title={sidesTitle}
@@ -76,12 +78,11 @@ export function ConsoleToolbar({
     menuItems: () => [plainItem('maximize', workbench.maximize.console, toggleMaximized)],
     content: <MaximizeButton region="console" />,
   };
-  const isInChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   // On a phone, the open console takes the place of the quick actions.
   const healing = hasSides && {
     id: 'heal',
     content: (
-      <Button kind={isInChallenge ? undefined : 'primary'} onClick={heal}>
+      <Button kind={proposedKind} onClick={heal}>
         {chrome.healShort}
       </Button>
     ),
