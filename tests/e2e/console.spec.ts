@@ -7,7 +7,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, moreLinesButton } from './navigation.ts';
+import { actionButton, moreLinesButton, switchLanguage } from './navigation.ts';
 
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));
@@ -207,4 +207,18 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await actionButton(page, 'cutLink').click();
   await expect(region.getByRole('log')).toBeVisible();
   expect(await expectNoOverlap()).toBe(open);
+});
+
+test('a folded hint shows its beginning in one row, in both languages', async ({ page }) => {
+  await page.setViewportSize({ width: 776, height: 488 });
+  await openPage(page);
+  for (const line of ['help', 'get missing', 'version']) await runLine(page, line);
+  const folded = page.locator('[data-kind="hint"][data-folded="true"]');
+  await expect(folded).toHaveCount(2);
+  const overflows = () => folded.evaluateAll((all) => all.map((line) => line.scrollHeight - line.clientHeight > 2));
+  expect(await overflows()).toEqual([false, false]);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await switchLanguage(page, 'zh');
+  await page.setViewportSize({ width: 776, height: 488 });
+  await expect.poll(overflows).toEqual([false, false]);
 });

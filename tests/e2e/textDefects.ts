@@ -30,7 +30,9 @@ interface Item {
  * on a container whose hidden content is counted beside it. A scrollbar is none, because many systems hide it.
  */
 export function findTextDefects(): string[] {
-  const POPUPS = 'dialog, [role="dialog"], [role="menu"], [role="tooltip"], [data-toasts] [data-tone]';
+  /** A skip link and a region's heading are shown over the page while they have the focus. */
+  const LABELS = '[data-region="summary"] a, [data-heading]';
+  const POPUPS = `dialog, [role="dialog"], [role="menu"], [role="tooltip"], [data-toasts] [data-tone], ${LABELS}`;
   const CONTROLS = 'button, input, select, textarea, summary';
   const TOLERANCE_PX = 2;
   /** Text that is drawn at less than this share of its natural width is squeezed. */

@@ -49,7 +49,7 @@ test.each([false, true])('screen readers get the score only if it is shown (clas
   const announcements = listenToAnnouncer();
   await render(app, <LessonHeader>{undefined}</LessonHeader>);
   const ending = await render(app, <LessonEnd current={current} isBrief={false} />);
-  await expect.poll(() => announcements).not.toEqual([]);
+  await expect.poll(() => announcements, { message: 'the title and the ending' }).toHaveLength(2);
   expect(announcements.join().includes(score)).toBe(!isProjected);
   expect(ending.textContent.includes(score)).toBe(!isProjected);
 });
