@@ -27,28 +27,28 @@ export const SOLUTIONS: Readonly<Record<string, BilingualText>> = {
     zh: '用 `member list` 查到 n3 的 ID，再在 Leader n1 上执行 `move-leader ID`。',
   },
   L06: {
-    en: 'Pause, crash n1, and make the other four time out together. Play for half a second of virtual time, pause, and make all four time out together again. Then play on.',
-    zh: '暂停播放，让 n1 宕机，再让其余 4 个节点同时超时。播放 0.5 秒（虚拟时间）后再次暂停，让这 4 个节点再同时超时一次，然后继续播放。',
+    en: 'Pause, crash n1, and make the other four time out together. Play until all four are candidates, pause, and make all four time out together again. Then play on.',
+    zh: '暂停播放，让 n1 宕机，再让其余 4 个节点同时超时。播放到这 4 个节点都成为 Candidate 时再次暂停，让这 4 个节点再同时超时一次，然后继续播放。',
   },
   L07: {
-    en: 'Isolate n1, and wait until n2 is elected. Heal the network, and wait half a second. Then isolate n2, and wait for the next election.',
-    zh: '隔离 n1，等 n2 当选。恢复网络，等 0.5 秒，再隔离 n2，等待下一次选举。',
+    en: 'Isolate n1, and wait until n2 is elected. Heal the network, and wait until n1 is a follower in n2’s term. Then isolate n2, and wait for the next election.',
+    zh: '隔离 n1，等 n2 当选。恢复网络，等 n1 成为 n2 任期内的 Follower，再隔离 n2，等待下一次选举。',
   },
   L08: {
-    en: 'Pause, crash n3, and run `put d 1` on n2. Play for half a second of virtual time. Pause, crash n2, start n3 and reconnect n1. Play on until n3 is elected.',
-    zh: '暂停播放，让 n3 宕机，在 n2 上执行 `put d 1`。播放 0.5 秒（虚拟时间）后再次暂停，让 n2 宕机，启动 n3，并恢复 n1 的连接。继续播放，直到 n3 当选。',
+    en: 'Pause, crash n3, and run `put d 1` on n2. Play until n2 has written the new entry to its disk. Pause, crash n2, start n3 and reconnect n1. Play on until n3 is elected.',
+    zh: '暂停播放，让 n3 宕机，在 n2 上执行 `put d 1`。等 n2 把新条目写入磁盘后再次暂停，让 n2 宕机，启动 n3，并恢复 n1 的连接。继续播放，直到 n3 当选。',
   },
   L10: {
-    en: 'Pause, isolate n3, and reconnect n4. Then play for two seconds of virtual time.',
-    zh: '暂停播放，隔离 n3，恢复 n4 的连接，再播放 2 秒（虚拟时间）。',
+    en: 'Pause, isolate n3, and reconnect n4. Then play on until n1 commits entry 3.',
+    zh: '暂停播放，隔离 n3，恢复 n4 的连接，再继续播放，直到 n1 提交条目 3。',
   },
   L11: {
     en: 'Pause, cut the directions n1 → n3 and n2 → n1, and run `put x 1` on n1. Once n2 has the entry, crash n1 and heal all links. Pause as soon as n2 is elected, isolate it, crash it, and start n1. Play on until n1 is elected and commits the put.',
     zh: '暂停播放，切断 n1 → n3 和 n2 → n1 这两个方向，在 n1 上执行 `put x 1`。等 n2 收到这个条目，让 n1 宕机，并恢复所有链路。n2 一当选就暂停播放，隔离它并让它宕机，再启动 n1。继续播放，直到 n1 当选并提交这次写入。',
   },
   L12: {
-    en: 'Isolate n5, and wait four seconds of virtual time.',
-    zh: '隔离 n5，等待 4 秒（虚拟时间）。',
+    en: 'Isolate n5, and play on.',
+    zh: '隔离 n5，然后继续播放。',
   },
   L13: {
     en: 'Crash n1 and n2, and start n3. Alone, it cannot be elected. Start n2 too: n2 is elected, and still has x=1.',

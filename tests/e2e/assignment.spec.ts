@@ -49,6 +49,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   const answers = page.getByRole('group', { name: 'Answers' });
   await test.step('nothing gives the answer away before the student commits', async () => {
     await page.evaluate((hash) => location.assign(hash), link);
+    await expect(page.getByRole('dialog', { name: 'Week 3' }), 'no other cluster is shown').toHaveAttribute('data-hides-page');
     await button(page, 'Start · Lesson: The leader crashes').click();
     await button(page, 'Skip').click();
     await expect(answers).toBeVisible();

@@ -60,7 +60,7 @@ export const challenge = {
     guide: 'Guide:',
   },
   solution: 'Solution',
-  solutionIntro: 'This is one way, from the start of the challenge. Start over before you try it.',
+  solutionIntro: 'This is one way, from the start of the challenge. If you have already acted, start over first.',
   next: { lesson: 'Next challenge', drill: 'Next drill' },
   startOver: 'Start over',
   leave: 'Leave the challenge',

@@ -61,6 +61,7 @@ export const chrome = {
   theme: 'Theme',
   themes: { light: 'Light', dark: 'Dark', black: 'Black', system: 'System' },
   presentationMode: 'Presentation mode',
+  presentationModeNote: 'Larger text, for a projector',
   classMode: 'Class mode',
   help: 'Help',
   more: 'More',

@@ -60,7 +60,7 @@ export const challenge: typeof english = {
     guide: '参考文档：',
   },
   solution: '参考解法',
-  solutionIntro: '下面是一种解法，从挑战的初始状态做起。请先点“重新开始”再尝试。',
+  solutionIntro: '下面是一种解法，从挑战的初始状态做起。如果已经操作过，请先点“重新开始”。',
   next: { lesson: '下一个挑战', drill: '下一个演练' },
   startOver: '重新开始',
   leave: '退出挑战',

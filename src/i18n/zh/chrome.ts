@@ -54,6 +54,7 @@ export const chrome: typeof english = {
   theme: '主题',
   themes: { light: '浅色', dark: '深色', black: '纯黑', system: '跟随系统' },
   presentationMode: '演示模式',
+  presentationModeNote: '字号更大，适合投影',
   classMode: '课堂模式',
   help: '帮助',
   more: '更多',

@@ -272,7 +272,7 @@ export const ruleUses: RuleUseTexts = {
   noOp: ({ entry }, { self }) => ['追加空条目', `${self} 在${position(entry)}追加了一个空条目，之前的条目会随这个空条目一起提交。`],
   campaignLost: (use, { self, name }) => [
     '竞选失败',
-    `${self} ${count(use, use.isPreVote, name)}。这轮${use.isPreVote ? ' PreVote ' : '选举'}已无法获胜，${self} 退回 Follower。`,
+    `${self} ${count(use, use.isPreVote, name)}；这轮${use.isPreVote ? ' PreVote ' : '选举'}已无法获胜，${self} 退回 Follower。`,
   ],
   separateHeartbeats: (use, { self, name }) => {
     if (use.step === 'received')

@@ -35,13 +35,15 @@ interface DialogProps {
   readonly size: keyof typeof WIDTHS | number;
   /** Keeps its top edge in place, for content that grows while it is used. */
   readonly isTopAligned?: boolean;
+  /** Its backdrop is opaque, because the page behind it has nothing to do with it. */
+  readonly hidesPage?: boolean;
   /** Gets the focus when the dialog opens. The default is its first required field, or else its first control. */
   readonly initialFocus?: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-export function Dialog({ title, size, isTopAligned, initialFocus, onClose, children }: DialogProps) {
+export function Dialog({ title, size, isTopAligned, hidesPage, initialFocus, onClose, children }: DialogProps) {
   const dialog = useModal(initialFocus);
   const titleId = useId();
   const { chrome } = useMessages();
@@ -70,6 +72,7 @@ export function Dialog({ title, size, isTopAligned, initialFocus, onClose, child
       style={style}
       data-size={size}
       data-top-aligned={isTopAligned || undefined}
+      data-hides-page={hidesPage || undefined}
       aria-labelledby={titleId}
       onClose={onClose}
       onKeyDown={scrollBody}

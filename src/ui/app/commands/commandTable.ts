@@ -198,6 +198,7 @@ const view: CommandGroup = (context) => {
       id: 'presentationMode',
       reveals: 'nothing',
       text: chrome.presentationMode,
+      note: chrome.presentationModeNote,
       chosen: isPresentationMode,
       isToggle: true,
       run: () => setPresentationMode(!isPresentationMode),

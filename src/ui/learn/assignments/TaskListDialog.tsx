@@ -8,7 +8,7 @@ import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useLanguage } from '../../core/hooks.ts';
+import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import practiceStyles from '../practice/Practice.module.css';
 import styles from './Assignments.module.css';
@@ -37,11 +37,13 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const unfinished = unfinishedItems(session.assignment, progress);
   const shown = typeof view === 'number' ? items[view] : undefined;
   const isExercise = shown !== undefined && progress.isNameFixed === true;
+  // Until a task has been opened, the page behind the list is a cluster that the assignment does not use.
+  const hasTask = useArrangement((shown) => shown.hasTask);
   const showTasks = () => setView('tasks');
   const close = () => overlay.getState().close('assignmentTasks');
   return (
     // The key reopens the dialog for another view, which moves the focus and the scroll position to its start.
-    <Dialog key={view} title={title || texts.assignment} size={isExercise ? 67.5 : 'page'} onClose={close}>
+    <Dialog key={view} title={title || texts.assignment} size={isExercise ? 67.5 : 'page'} hidesPage={!hasTask} onClose={close}>
       <div className={isExercise ? `${styles.content} ${practiceStyles.practice}` : styles.content}>
         {!isStored && (
           <p className={styles.warning} role="alert">

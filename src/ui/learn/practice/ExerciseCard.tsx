@@ -8,7 +8,7 @@ import { scrollDialogToStart } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
-import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
+import { announce } from '../../core/announcer/announcer.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import styles from './ExerciseCard.module.css';
@@ -43,10 +43,10 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
   const verdict = useRef<HTMLDivElement>(null);
   const isAnswered = choice !== undefined;
   const [wasAnswered] = useState(isAnswered);
-  // Orca misses a move of the focus from a control that has gone, such as the previous exercise's Next.
-  const [isAnnounced] = useState(isFocusFree);
-  useAnnouncement(isAnnounced && question);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each exercise has a card of its own
   useEffect(() => {
+    // Orca misses a move of the focus from a control that has gone, such as the previous exercise's Next.
+    if (isFocusFree()) announce(question);
     // The focus is free if its button is gone, and on Close in a new dialog. Any other control keeps it.
     if (!isFocusFree() && !document.activeElement?.matches('dialog header button')) return;
     if (heading.current !== null) scrollDialogToStart(heading.current);

@@ -107,7 +107,7 @@ function Rows() {
   return (
     <>
       <div className={`${wholeLines.frame} ${styles.body}`}>
-        <div ref={attach} className={wholeLines.lines} data-has-later={hasLater || undefined}>
+        <div ref={attach} className={wholeLines.lines} data-says-more={hasLater || undefined}>
           <div>
             <div ref={head}>
               <h2 className={styles.title}>{changes.title}</h2>

@@ -62,6 +62,8 @@ async function enter(...lines: string[]): Promise<void> {
   for (const line of lines) {
     await type(line);
     await press('Enter');
+    // This command is lazy-loaded.
+    if (line.startsWith('fault')) await act(() => vi.dynamicImportSettled());
   }
 }
 
