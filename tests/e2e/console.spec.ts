@@ -212,7 +212,8 @@ test('the console opens on request, keeps its height, never covers the stage, an
 test('a folded hint shows its beginning in one row, in both languages', async ({ page }) => {
   await page.setViewportSize({ width: 776, height: 488 });
   await openPage(page);
-  for (const line of ['help', 'get missing', 'version']) await runLine(page, line);
+  await typeLine(page, 'help');
+  for (const line of ['get missing', 'get color']) await runLine(page, line);
   const folded = page.locator('[data-kind="hint"][data-folded="true"]');
   await expect(folded).toHaveCount(2);
   const overflows = () => folded.evaluateAll((all) => all.map((line) => line.scrollHeight - line.clientHeight > 2));

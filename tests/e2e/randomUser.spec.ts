@@ -41,7 +41,7 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['click', 'button Add a note or question'],
     ['type', 'get color'],
     ['wait'],
-    ['click', 'td put color red · term 2 · index 14 · appl #5'],
+    ['click', 'td term2color=redIndex 14, term 2, put colo #5'],
     ['press', 'ArrowLeft'],
     ['enter', 'button Console sessions: other buttons'],
     ['click', 'menuitemcheckbox Split console'],

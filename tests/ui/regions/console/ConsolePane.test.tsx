@@ -12,6 +12,7 @@ import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ConsolePane } from '../../../../src/ui/regions/console/ConsolePane.tsx';
 import type { Run } from '../../../../src/workers/index.ts';
+import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { listenToAnnouncer } from '../../announcements.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
@@ -58,12 +59,14 @@ const output = () => [...page.querySelectorAll('[role="log"] > [data-kind]')].ma
 const queued = () => textsOf('[role="log"] [data-queued] > :first-child');
 const advanceBy = (time: number) => act(() => run.advanceTo(run.live() + time));
 
+const isRunning = (line: string) => consoles().tabs.some(({ session }) => session.running?.line === line);
+
 async function enter(...lines: string[]): Promise<void> {
   for (const line of lines) {
     await type(line);
     await press('Enter');
     // This command is lazy-loaded.
-    if (line.startsWith('fault')) await act(() => vi.dynamicImportSettled());
+    if (line.startsWith('fault')) await act(() => vi.waitUntil(() => !isRunning(line), { timeout: WAIT_TIMEOUT_MS }));
   }
 }
 
