@@ -5,6 +5,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { centreOf, corners, type Point } from '../../src/ui/regions/stage/geometry/primitives.ts';
+import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, boxOf, inPage, openPage, prompt, ready, stageMember } from './helpers.ts';
 import { actionButton, memberMenu, undoButton } from './navigation.ts';
@@ -96,7 +97,7 @@ test('choosing the sides', async ({ page }) => {
     await expect(page.locator('[data-wall]')).toHaveCount(1);
     await expect.poll(() => islands(page)).not.toEqual(before);
     expect(await islands(page)).toHaveLength(2);
-    await expect(page.getByText('Partition moved')).toBeVisible();
+    await expect.poll(() => announcementsOf(page)).toContain('Partition moved');
 
     await undoButton(page).click();
     await advanceBy(page, 1_000);

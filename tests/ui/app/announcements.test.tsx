@@ -4,8 +4,10 @@ import { act } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { EventAnnouncements } from '../../../src/ui/app/EventAnnouncements.tsx';
+import { CopyButton } from '../../../src/ui/components/CopyButton.tsx';
 import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
-import { PageDisclosure } from '../../../src/ui/core/disclosureContext.tsx';
+import { FULL_DISCLOSURE } from '../../../src/ui/core/arrangement/disclose.ts';
+import { DisclosureContext, PageDisclosure } from '../../../src/ui/core/disclosureContext.tsx';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { consoleRegistryOf } from '../../../src/ui/regions/console/appConsoles.ts';
 import { ConsolePane } from '../../../src/ui/regions/console/ConsolePane.tsx';
@@ -156,4 +158,28 @@ test('rewinding is announced once, and repeats no result', async () => {
   for (const time of [run.live() - 1000, run.live() - 2000]) act(() => run.seek(time));
   await act(() => vi.advanceTimersByTimeAsync(5000));
   expect(heard).toEqual([ENGLISH.stage.past]);
+});
+
+test('a command says that it is running where the headline may not', async () => {
+  const disclosure = { ...FULL_DISCLOSURE, outcomes: false };
+  await act(async () =>
+    createTestRoot(document.createElement('div')).render(
+      <AppProvider app={app}>
+        <DisclosureContext value={disclosure}>
+          <ConsolePane />
+        </DisclosureContext>
+      </AppProvider>,
+    ),
+  );
+  await enter('put color blue');
+  expect((await listen(0)).filter((text) => text === ENGLISH.announcements.running)).toHaveLength(1);
+});
+
+test('a copy is confirmed, although its field takes the focus', async () => {
+  vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  const page = document.createElement('div');
+  const field = { current: document.createElement('input') };
+  await act(async () => createTestRoot(page).render(<CopyButton field={field} text="" labels={ENGLISH.share} />));
+  await act(async () => page.querySelector('button')?.click());
+  expect(await listen(0)).toEqual([ENGLISH.share.copied]);
 });
