@@ -32,6 +32,15 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['resize', 901, 584],
     ['open', '?scene=splitVote'],
   ],
+  'a comparison scrolls in a tiny window': [
+    ['font', 20],
+    ['resize', 1280, 800],
+    ['open', '?seed=7&view=detailed'],
+    ['enter', 'button Runs'],
+    ['enter', 'menuitem Compare side by side'],
+    ['click', 'menuitem With and without PreVote'],
+    ['resize', 480, 236],
+  ],
   'the prompt of a rewound run fits in a narrow pane': [
     ['resize', 1153, 560],
     ['open', '?logs=1,1,2/1,1/1,3'],
