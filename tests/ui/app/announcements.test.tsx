@@ -23,7 +23,7 @@ let heard: string[];
 
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
+  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   heard = listenToAnnouncer();
   run = createSceneRun('open');
   app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
