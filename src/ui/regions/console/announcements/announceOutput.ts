@@ -2,6 +2,8 @@
  * Announces the output of all sessions of a console, whether or not they are shown. A command's output is announced as a whole when
  * it ends. A program that keeps running, such as a watch, is announced whenever it waits.
  */
+
+import { truncate } from '../../../../base/index.ts';
 import type { SessionLine } from '../../../../console/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import { announce } from '../../../core/announcer/announcer.ts';
@@ -13,8 +15,8 @@ import { describeOutput } from './describeOutput.ts';
 const COLLECT_MS = 100;
 /** A running program is announced at most this often, so that a busy watch leaves room for other speech; ms. */
 const PROGRAM_INTERVAL_MS = 2000;
-/** A longer command line is named by its start; characters. */
-const MAX_NAME_LENGTH = 40;
+/** A longer command line is named by its start; characters, with the ellipsis. */
+const MAX_NAME_LENGTH = 41;
 
 export interface OutputContext {
   readonly messages: () => Messages;
@@ -93,8 +95,7 @@ export function announceOutput(store: ConsoleStore, context: OutputContext): voi
 
   function withCommand({ client }: ConsoleTab, typed: string, output: string): string {
     const { announcements, clientName } = context.messages();
-    const name = [...typed.trim().replaceAll(/\s+/g, ' ')];
-    const shortName = name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH).join('')}…` : name.join('');
+    const shortName = truncate(typed.trim().replaceAll(/\s+/g, ' '), MAX_NAME_LENGTH);
     return announcements.output(store.getState().tabs.length > 1 ? clientName(client) : undefined, shortName, output);
   }
 
