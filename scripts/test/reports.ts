@@ -1,5 +1,6 @@
 /** Reads the JSON reports of Vitest and Playwright. A test that was skipped or retried counts as failed. */
 import { relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 
 export const BROWSER_TESTS = 'tests/e2e';
 
@@ -14,15 +15,25 @@ export interface TestResult {
   readonly hasPassed: boolean;
   readonly file: string;
   readonly durationMs: number;
+  /** The runner's message and stack trace, if it gave any. */
+  readonly error: string | undefined;
 }
 
 /** The tests that are tagged `long`, the others, or both. */
 export type UnitSelection = 'long' | 'quick' | 'all';
 
+interface VitestTest {
+  readonly status: string;
+  readonly tags: readonly string[];
+  readonly duration?: number;
+  readonly failureMessages?: readonly string[];
+}
+
 interface VitestFile {
   readonly name: string;
   readonly status: string;
-  readonly assertionResults: readonly { readonly status: string; readonly tags: readonly string[]; readonly duration?: number }[];
+  readonly message?: string;
+  readonly assertionResults: readonly VitestTest[];
 }
 
 /** The report also lists the tests that the selection excluded. */
@@ -33,10 +44,18 @@ export function readVitestReport(report: string, selection: UnitSelection): read
     const selected = file.assertionResults.filter(
       ({ tags }) => selection === 'all' || tags.includes('long') === (selection === 'long'),
     );
-    const resultOf = (hasPassed: boolean, durationMs = 0): TestResult => ({ name, hasPassed, file: name, durationMs });
-    const results = selected.map(({ status, duration }) => resultOf(status === 'passed', duration));
+    const results = selected.map(
+      ({ status, duration = 0, failureMessages }): TestResult => ({
+        name,
+        hasPassed: status === 'passed',
+        file: name,
+        durationMs: duration,
+        error: failureMessages?.[0],
+      }),
+    );
     // A file can also fail while it loads, or in a hook.
-    if (file.status === 'failed' && results.every(({ hasPassed }) => hasPassed)) results.push(resultOf(false));
+    if (file.status === 'failed' && results.every(({ hasPassed }) => hasPassed))
+      results.push({ name, hasPassed: false, file: name, durationMs: 0, error: file.message });
     return results;
   });
 }
@@ -44,7 +63,10 @@ export function readVitestReport(report: string, selection: UnitSelection): read
 interface PlaywrightTest {
   readonly projectName: string;
   readonly status: string;
-  readonly results: readonly { readonly duration: number }[];
+  readonly results: readonly {
+    readonly duration: number;
+    readonly error?: { readonly stack?: string; readonly message?: string };
+  }[];
 }
 
 interface PlaywrightSuite {
@@ -65,6 +87,7 @@ function resultsOfSuite({ specs, suites = [] }: PlaywrightSuite, path: string, f
       hasPassed: status === 'expected',
       file,
       durationMs: results[0]?.duration ?? 0,
+      error: results[0]?.error?.stack ?? results[0]?.error?.message,
     })),
   );
   return [...own, ...suites.flatMap((suite) => resultsOfSuite(suite, `${path} › ${suite.title}`, file))];
@@ -76,6 +99,19 @@ export function slowestFiles(results: readonly TestResult[], count: number): rea
   for (const { file, durationMs } of results) durations.set(file, (durations.get(file) ?? 0) + durationMs);
   const ranked = [...durations].sort(([, a], [, b]) => b - a);
   return ranked.slice(0, count).map(([file, durationMs]) => `${(durationMs / 1000).toFixed(1).padStart(7)} s  ${file}`);
+}
+
+/** Returns a line for each failed test, with the first line of its error and the place in its file at which it failed. */
+export function describeFailures(results: readonly TestResult[]): readonly string[] {
+  return results
+    .filter(({ hasPassed }) => !hasPassed)
+    .map(({ name, file, error = '' }) => {
+      const text = stripVTControlCharacters(error);
+      const [summary] = text.split('\n');
+      const lineNumber = text.split(`${file}:`)[1]?.match(/^\d+/)?.[0];
+      const place = lineNumber === undefined ? name : `${name}, line ${lineNumber}`;
+      return summary ? `${place}: ${summary}` : place;
+    });
 }
 
 /** A runner that exits non-zero or runs no tests counts as one failure, even if no test failed. */

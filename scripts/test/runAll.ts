@@ -1,6 +1,6 @@
 /**
- * Runs one suite, and lists its slowest files. The last line is the total, `N passed, N failed`; a skipped test counts as failed.
- * Exits non-zero on any failure.
+ * Runs one suite, and lists its slowest files and its failed tests. The last line is the total, `N passed, N failed`; a skipped test
+ * counts as failed. Exits non-zero on any failure.
  *
  *     npm test               types, lint, imports, the build, the tests not tagged `long`, and the browser tests
  *                            tagged `@main-flow`
@@ -16,7 +16,7 @@ import { parseArgs } from 'node:util';
 import { affectedSpecs, specsAmong } from './affectedSpecs.ts';
 import { affectedTests, buildGraph, changedFiles, readModules } from './affectedTests.ts';
 import { obtainChromium } from './findChromium.ts';
-import { slowestFiles, type Tally } from './reports.ts';
+import { describeFailures, slowestFiles, type Tally } from './reports.ts';
 import { browserStep, checkStep, failuresPath, readFailures, type Step, testFiles, unitStep } from './steps.ts';
 
 /**
@@ -136,6 +136,7 @@ async function runSuite(stages: readonly Stage[]): Promise<void> {
     const seconds = ((performance.now() - start) / 1000).toFixed(1);
     const verdict = tally.failed === 0 ? 'ok    ' : 'FAILED';
     lines.push(`${verdict} ${name.padEnd(10)} ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
+    lines.push(...describeFailures(results).map((failure) => `FAILED ${failure}`));
   };
   for (const lists of stages) await Promise.all(lists.map(runAll));
   const passed = tallies.reduce((total, tally) => total + tally.passed, 0);

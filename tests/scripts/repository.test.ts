@@ -28,16 +28,27 @@ test('with core.autocrlf, sources are checked out with LF and test inputs unchan
   for (const [file, text] of files) expect(readFileSync(join(cwd, 'copy', file), 'utf8')).toBe(text);
 });
 
-test.each([
-  ['echo 3 passed, 0 failed', 'echo 4 passed, 0 failed', '7 passed, 0 failed', 0],
-  ['echo 3 passed, 2 failed; exit 1', 'echo 4 passed, 0 failed', '7 passed, 2 failed', 1],
-  ['echo 3 passed, 0 failed', 'echo 9 passed, 0 failed; echo Killed; exit 137', '3 passed, 1 failed', 1],
-])('.ci/run sums `%s` and `%s`', (first, second, sum, status) => {
+/** Runs .ci/run with a shell command in place of each suite. */
+function runCi(first: string, second: string) {
   const folder = temporaryFolder();
   const npm = `#!/bin/sh\ncase "$*" in test) ${first};; *test:slow) [ "$ETCDSCOPE_BUILT" = 1 ] && ${second};; esac`;
   writeFileSync(join(folder, 'npm'), npm, { mode: 0o755 });
   const run = spawnSync('.ci/run', { env: { PATH: `${folder}:${process.env.PATH}` }, encoding: 'utf8' });
-  expect([run.stdout.trimEnd().split('\n').at(-1), run.status]).toEqual([sum, status]);
+  return { lines: run.stdout.trimEnd().split('\n'), status: run.status };
+}
+
+test.each([
+  ['echo 3 passed, 0 failed', 'echo 4 passed, 0 failed', '7 passed, 0 failed', 0],
+  ['echo 3 passed, 2 failed; exit 1', 'echo 4 passed, 0 failed', '7 passed, 2 failed', 1],
+  ['echo 3 passed, 0 failed', 'echo 9 passed, 0 failed; echo Killed; exit 137', '3 passed, 1 failed', 1],
+])('.ci/run sums `%s` and `%s`', (first, second, sum, expectedStatus) => {
+  const { lines, status } = runCi(first, second);
+  expect([lines.at(-1), status]).toEqual([sum, expectedStatus]);
+});
+
+test('.ci/run repeats the failures of the first suite above its total', () => {
+  const { lines } = runCi('echo FAILED a.test.ts; echo 3 passed, 1 failed', 'echo 4 passed, 0 failed');
+  expect(lines.slice(-3)).toEqual(['FAILED a.test.ts', '', '7 passed, 1 failed']);
 });
 
 /** Runs a step's script with `gh` replaced by a shell function. */

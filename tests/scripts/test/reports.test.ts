@@ -1,10 +1,17 @@
 // Reading the test runners' reports. A test that did not run never counts as passed.
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failuresAfter, readPlaywrightReport, readVitestReport, slowestFiles, tallyOf } from '../../../scripts/test/reports.ts';
+import {
+  describeFailures,
+  failuresAfter,
+  readPlaywrightReport,
+  readVitestReport,
+  slowestFiles,
+  tallyOf,
+} from '../../../scripts/test/reports.ts';
 
-const passed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: true, file, durationMs });
-const failed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: false, file, durationMs });
+const passed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: true, file, durationMs, error: undefined });
+const failed = (name: string, file = name, durationMs = 0) => ({ name, hasPassed: false, file, durationMs, error: undefined });
 
 describe('a Vitest report', () => {
   const report = (status: string, assertionResults: object[]) =>
@@ -56,6 +63,30 @@ it.each([
   ['a runner that did not start keeps them', [], false, ['a', 'b']],
 ])('the failures to repeat: %s', (_, results, isShard, failures) => {
   expect(failuresAfter(['a', 'b'], results, isShard)).toEqual(failures);
+});
+
+it('a failed test is described in one line, with its place and its error', () => {
+  const stack = (file: string) =>
+    `\u001b[31mError: 1 is not 2\u001b[39m\n\nExpected: 2\n  at /app/helpers.ts:3:1\n  at /app/${file}:17:5`;
+  const spec = (status: string, error?: object) => ({
+    title: status,
+    tests: [{ projectName: 'page', status, results: [{ error }] }],
+  });
+  const specs = [spec('expected'), spec('unexpected', { stack: stack('tests/e2e/a.spec.ts') }), spec('skipped')];
+  const testResults = [
+    { name: resolve('b.test.ts'), assertionResults: [{ status: 'failed', tags: [], failureMessages: [stack('b.test.ts')] }] },
+    { name: resolve('c.test.ts'), status: 'failed', message: 'Cannot find a module', assertionResults: [] },
+  ];
+  const results = [
+    ...readPlaywrightReport(JSON.stringify({ suites: [{ title: 'a.spec.ts', specs }] })),
+    ...readVitestReport(JSON.stringify({ testResults }), 'all'),
+  ];
+  expect(describeFailures(results)).toEqual([
+    '[page] › a.spec.ts › unexpected, line 17: Error: 1 is not 2',
+    '[page] › a.spec.ts › skipped',
+    'b.test.ts, line 17: Error: 1 is not 2',
+    'c.test.ts: Cannot find a module',
+  ]);
 });
 
 it('files are ranked by the sum of their tests', () => {
