@@ -7,7 +7,7 @@
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { ACTIVE_PANE, advanceBy, openPage, prompt, SECOND, sessionTab, typeLine } from './helpers.ts';
+import { ACTIVE_PANE, advanceBy, openPage, prompt, SECOND, sessionTab, typeLine, waitForPrompt } from './helpers.ts';
 import { actionButton, openSecondConsole } from './navigation.ts';
 
 /** Writes only if the lock's key still exists, with the revision at which it was acquired. */
@@ -31,8 +31,9 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
   await openSecondConsole(page);
   await typeLine(page, 'lock job etcdctl put data new');
   await advanceUntilPrinted(/^OK$/m);
+  await waitForPrompt(page);
   await typeLine(page, 'fault cut 1>3');
-  await advanceUntilPrinted(/Cut n1 → n3/);
+  await expect(log).toContainText('Cut n1 → n3');
   await advanceBy(page, 1_000);
 
   await sessionTab(page, 1).click();

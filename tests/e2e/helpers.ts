@@ -210,10 +210,14 @@ export function sessionTab(page: Page, client: number): Locator {
   return page.locator(`[data-region="prompt"] [role="tab"][data-client="${client}"]`);
 }
 
-/** Fills in a line and presses Enter. Each key press would cost a render; keyboard.spec.ts types key by key. */
+/**
+ * Fills in a line and presses Enter. Each key press would cost a render; keyboard.spec.ts types key by key. A `fault` command takes
+ * no virtual time, but is lazy-loaded, so this waits until it has run. No other command may be running then.
+ */
 export async function typeLine(page: Page, line: string): Promise<void> {
   await prompt(page).fill(line);
   await prompt(page).press('Enter');
+  if (line.startsWith('fault ')) await expect(prompt(page)).not.toHaveAttribute('data-waiting');
 }
 
 /** Pastes into the line, as Ctrl-V does. */

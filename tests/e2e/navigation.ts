@@ -55,8 +55,8 @@ export const openMyRuns = (page: Page) => chooseMenuItem(page, 'runs', 'save');
 export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Saved runs' });
 export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the current run' });
-/** In the toast that offers the run of a closed tab. */
 export const toasts = (page: Page) => page.locator('[data-toasts]');
+/** In the toast that offers the run of a closed tab. */
 export const recoverButton = (page: Page) => toasts(page).getByRole('button', { name: 'Resume it' });
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
