@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, drop, inPage, openUnseeded, SECOND } from './helpers.ts';
+import { advanceBy, drop, inPage, openUnseeded, replacing, SECOND } from './helpers.ts';
 import { builtInLesson, serveReleasedLesson } from './lessonFixtures.ts';
 import { chooseMenuItem, linkField } from './navigation.ts';
 import { slowDownPlayback } from './realTime.ts';
@@ -108,7 +108,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await page.keyboard.type(`${NAME}\n`);
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()]);
     await page.keyboard.press('Escape');
-    await button(page, 'Leave the assignment').click();
+    await replacing(page, () => button(page, 'Leave the assignment').click());
     return { name: download.suggestedFilename(), data: readFileSync(await download.path()) };
   });
 

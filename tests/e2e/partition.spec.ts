@@ -59,9 +59,14 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
 
   await test.step('the inspector says that a member runs in a Web Worker', async () => {
-    await advanceBy(page, SECOND / 5); // a member moves to its worker with its next message
     await chooseInMemberMenu(page, follower, 'Inspect');
-    await page.getByRole('button', { name: 'Web Worker' }).click();
+    const workerButton = page.getByRole('button', { name: 'Web Worker' });
+    // A member moves to its worker with its first message after that worker has loaded.
+    await expect(async () => {
+      await advanceBy(page, SECOND / 5);
+      await expect(workerButton).toBeVisible({ timeout: 1_000 });
+    }).toPass();
+    await workerButton.click();
     await expect(panel(page, 'inspector')).toContainText('A crash terminates that worker.');
     await closeView(page, 'inspector');
     await page.keyboard.press('Escape');

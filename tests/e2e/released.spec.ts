@@ -15,7 +15,19 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
-import { advanceBy, consoleLines, drop, inPage, openPage, pause, pauseWhenReady, ready, SECOND, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  consoleLines,
+  drop,
+  inPage,
+  openPage,
+  pause,
+  pauseWhenReady,
+  ready,
+  replacing,
+  SECOND,
+  typeLine,
+} from './helpers.ts';
 import { serveLesson, walkTo } from './lessonFixtures.ts';
 import {
   chooseMenuItem,
@@ -260,7 +272,7 @@ test('4eb0599c: an assignment continues with its answers and its attempt; the dr
     await expect(page.getByRole('textbox', { name: 'Your name' })).toHaveValue('张三');
     await expectSavedFile(page, '4eb0599c/submissions/passed.json');
     await page.keyboard.press('Escape');
-    await button('Leave the assignment').click();
+    await replacing(page, () => button('Leave the assignment').click());
   });
 
   await test.step('the draft and the path', async () => {
