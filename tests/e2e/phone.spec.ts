@@ -134,6 +134,16 @@ test('the console fits above the keyboard, with all session tabs and the member 
   await newSessionButton(page).tap();
   for (const other of [sessionTab(page, 1), sessionTab(page, 2), newSessionButton(page)])
     await expect(other).toBeInViewport({ ratio: 1 });
+
+  await test.step('a console is closed from its menu, so that a stray tap on the tabs loses no output', async () => {
+    const name = /^Close client 2/;
+    await expect(page.getByRole('button', { name })).toHaveCount(0);
+    await endpointButton(page).tap();
+    await page.getByRole('menuitem', { name }).tap();
+    await expect(sessionTab(page, 2)).toHaveCount(0);
+    await endpointButton(page).tap();
+    await expect(page.getByRole('menuitem'), 'the last console stays').toHaveText([/^Pause/, /^Cut/]);
+  });
 });
 
 test('a put, its response and the start of the help are visible above the keyboard', async ({ page }) => {

@@ -7,6 +7,7 @@ import { useClientName, useMessages } from '../../core/appContext.tsx';
 import { isUsed } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useFrame, useRunState, useSettings } from '../../core/hooks.ts';
+import { plainItem } from '../../core/menuItem.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
@@ -28,6 +29,7 @@ export function SessionTabs(props: SessionTabsProps) {
   const shown = isOpen ? tabs : tabs.filter(({ client }) => client === active);
   const hasProgramLabel = (tab: ConsoleTab): boolean => tab.client !== active && latestProgram(tab) !== undefined;
   const isCrowded = shown.some(hasProgramLabel) || (isTouch && shown.length > 1);
+  const isClosable = isOpen && canClose && !isPresenting;
   const strip = useRef<HTMLDivElement>(null);
   // Keeps the active tab in view as the tabs' names change. `scrollIntoView` would also scroll an embedding page.
   // biome-ignore lint/correctness/useExhaustiveDependencies: they determine the elements to observe
@@ -71,6 +73,8 @@ export function SessionTabs(props: SessionTabsProps) {
         const isActive = tab.client === active;
         const member = summary?.name ?? '';
         const client = messages.clientAt(clientName(tab.client));
+        const closeLabel = messages.close(client + member);
+        const close = (): void => store.getState().close(tab.client);
         return (
           <div
             key={tab.client}
@@ -117,15 +121,17 @@ export function SessionTabs(props: SessionTabsProps) {
                 client={tab.client}
                 member={tab.member}
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
+                // On a phone, a tap moves the tabs, so a second tap could hit a close button and lose the session's output.
+                closeItem={isClosable && isTouch ? plainItem('close', closeLabel, close) : undefined}
               />
             )}
-            {isActive && isOpen && canClose && !isPresenting && (
+            {isActive && isClosable && !isTouch && (
               <CloseButton
                 className={styles.close}
-                label={messages.close(client + member)}
+                label={closeLabel}
                 onClick={() => {
-                  store.getState().close(tab.client);
-                  if (!isTouch) onPick();
+                  close();
+                  onPick();
                 }}
               />
             )}

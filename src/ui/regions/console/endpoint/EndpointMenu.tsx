@@ -1,4 +1,4 @@
-/** A console session's menu: the member to which it sends its requests, and the faults of its client. */
+/** A console session's menu: the member to which it sends its requests, the faults of its client, and on a phone Close. */
 import { memberName } from '../../../../base/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
@@ -14,9 +14,11 @@ interface EndpointMenuProps {
   /** Ordinal. */
   readonly member: number;
   readonly onChoose: (member: number) => void;
+  /** The last item, which closes the session. */
+  readonly closeItem: MenuItem | undefined;
 }
 
-export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMenuProps) {
+export function EndpointMenu({ summaries, client, member, onChoose, closeItem }: EndpointMenuProps) {
   const messages = useMessages();
   const { actions } = useApp();
   // On a phone the menu must fit above the keyboard, so it has no notes and no first heading.
@@ -54,6 +56,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
           ...(index === 0 && !isTouch && { heading: messages.console.endpoints }),
         })),
         ...faultItems,
+        ...(closeItem === undefined ? [] : [closeItem]),
       ]}
     />
   );
