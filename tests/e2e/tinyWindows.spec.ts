@@ -32,6 +32,13 @@ async function expectToScroll(page: Page): Promise<void> {
   }
 }
 
+test('a link’s menu that fits on neither side opens above or below', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 300 });
+  await openPage(page);
+  await page.locator('[data-link="4-5"]').press('m');
+  await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+});
+
 test('a zoomed page scrolls as one, and follows the focus', async ({ page }) => {
   await openPage(page);
   for (const size of [PHONE, { width: 375, height: 553 }, { width: 844, height: 340 }]) {

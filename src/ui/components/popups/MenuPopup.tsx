@@ -45,6 +45,8 @@ export function MenuPopup({
   const [hasFocus] = useState(() => document.hasFocus());
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new ref moves the focus to items that load after the menu has opened
   const focusRef = useCallback((menu: HTMLElement | null) => takeFocus(menu), [items.length === 0]);
+  // Such a menu opens below or above if it fits on neither side. A dropdown scrolls instead.
+  const isSideways = side === 'left' || side === 'right';
   return (
     <Menu.Root open modal={false} highlightItemOnHover={hasFocus} onOpenChange={closeUnlessPressed(onClose)}>
       {/* A landmark, since the portal is outside those of the page. */}
@@ -55,6 +57,7 @@ export function MenuPopup({
             anchor={anchor}
             side={side}
             align={align}
+            collisionAvoidance={{ fallbackAxisSide: isSideways && !isFixed ? 'end' : 'none' }}
             sticky={isFixed}
             disableAnchorTracking={isFixed}
           >
