@@ -10,8 +10,8 @@ import { MAX_CHANGES } from '../../src/view/changes/changeList.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { changeList, changeRows, nowRow } from './headline.ts';
-import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready, runLine, SECOND } from './helpers.ts';
-import { backToLiveButton, phoneTab, splitConsole } from './navigation.ts';
+import { advanceBy, advanceUntilAnswered, boxOf, inPage, leaderOf, openPage, ready, runLine, SECOND } from './helpers.ts';
+import { backToLiveButton, dragDivider, maximizeButton, phoneTab, splitConsole } from './navigation.ts';
 
 const { changes: texts } = ENGLISH;
 /** The rows up to the playhead. */
@@ -132,6 +132,18 @@ test('the list has actions, changes and Now, and goes to their moments', async (
     await nowRow(page).scrollIntoViewIfNeeded(); // it follows the table of data
     await expect(rows(page).last()).toBeInViewport();
   });
+});
+
+test('in a very low list, Now keeps clear of the button that maximizes it', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 551 });
+  await openPage(page);
+  await page.getByRole('button', { name: 'Detailed' }).click();
+  await runLine(page, 'put a 1');
+  await dragDivider(page, 'console', 0, -300);
+  const maximize = await boxOf(maximizeButton(page, 'quorum'));
+  const last = await boxOf(nowRow(page).locator('> :last-child'));
+  expect(last.y, 'they are on one line').toBeLessThan(maximize.y + maximize.height);
+  expect(last.x + last.width).toBeLessThanOrEqual(maximize.x);
 });
 
 test('an embed asks for the list', async ({ page }) => {
