@@ -133,7 +133,9 @@ test('during playback, the views read sizes and scroll positions only in observe
 
   async function expectReadsInObservers(view: string): Promise<void> {
     await ready(page);
-    await inPage(page, (run) => {
+    await inPage(page, async (run) => {
+      // `useFocusInView` measures the page two frames after the focus has moved.
+      for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
       window.layoutReads = { inObserver: [], elsewhere: [] };
       run.setSpeed(1 / 10);
       run.play();
