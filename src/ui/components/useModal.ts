@@ -10,7 +10,17 @@ export function useModal(initialFocus?: RefObject<HTMLElement | null>): RefObjec
   // The browser restores the focus only if the dialog is closed before it is removed.
   useLayoutEffect(() => {
     const element = dialog.current;
-    return () => element?.close();
+    return () => {
+      element?.close();
+      restoreCaret();
+    };
   }, []);
   return dialog;
+}
+
+/** Chromium returns the focus to a text field without its caret, and would drop what is typed there. */
+function restoreCaret(): void {
+  const field = document.activeElement;
+  const isField = field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement;
+  if (isField && field.selectionStart !== null) field.setSelectionRange(field.selectionStart, field.selectionEnd);
 }
