@@ -23,7 +23,8 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   await page.keyboard.press('Escape');
   await expect(palette).toBeHidden();
   await expect(prompt(page)).toBeFocused();
-  await expect(prompt(page)).toHaveValue('');
+  await page.keyboard.type('get');
+  await expect(prompt(page), 'it has the caret too, and none of the search').toHaveValue('get');
 
   // Text that is still being composed is not searched, and its Enter belongs to the input method.
   await page.keyboard.press('Control+k');
@@ -40,6 +41,20 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   await expect(palette).toBeHidden();
   await advanceBy(page, 1_000);
   await expect(stageMember(page, 2)).toHaveAttribute('data-health', /^(?!up)/);
+});
+
+test('Ctrl+K opens the palette again immediately after Esc', async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press('Control+k');
+  const field = page.getByRole('dialog').getByRole('combobox');
+  await field.fill('quorum');
+  // The dialog's close event comes with the next frame. On a slow machine, another key precedes it.
+  await page.getByRole('dialog').evaluate(async (dialog: HTMLDialogElement) => {
+    dialog.requestClose();
+    await Promise.resolve();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', code: 'KeyK', ctrlKey: true, bubbles: true }));
+  });
+  await expect(field).toHaveValue('');
 });
 
 async function searchAndEnter(page: Page, query: string, key: string): Promise<void> {

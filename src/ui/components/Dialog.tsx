@@ -75,6 +75,10 @@ export function Dialog({ title, size, isTopAligned, hidesPage, initialFocus, onC
       data-hides-page={hidesPage || undefined}
       aria-labelledby={titleId}
       onClose={onClose}
+      // The close event comes a frame after Esc, and would undo a key that has opened the dialog again. A file input cancels too.
+      onCancel={({ target }) => {
+        if (target === dialog.current) onClose();
+      }}
       onKeyDown={scrollBody}
       // The backdrop's events target the dialog element, but so does the click that ends a drag into or out of the body.
       onPointerDown={({ target }) => {
