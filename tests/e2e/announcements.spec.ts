@@ -9,7 +9,7 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { announcementsOf } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { changeList, expectHeadline, headline, largeLine } from './headline.ts';
-import { advanceBy, openPage, runLine, SECOND } from './helpers.ts';
+import { advanceBy, openPage, runLine, SECOND, typeLine } from './helpers.ts';
 import { actionButton, learnButton, showAllPractice } from './navigation.ts';
 
 const liveRegions = (page: Page) =>
@@ -39,4 +39,11 @@ test('the answer to Why? and the task of a challenge are announced, by the only 
   const task = await page.locator('[data-task]').innerText();
   await expect.poll(async () => (await announcementsOf(page)).filter((text) => text.endsWith(task))).toHaveLength(1);
   await expect(liveRegions(page)).toHaveCount(1);
+});
+
+test('a command that is entered while the run is paused says that it waits', async ({ page }) => {
+  await openPage(page);
+  await advanceBy(page, SECOND);
+  await typeLine(page, 'put a 1');
+  await expect.poll(() => announcementsOf(page)).toContain('Waits for Play: a command');
 });

@@ -79,6 +79,9 @@ export function CommandLine({
         : '';
   useAnnouncement(postponed?.client === tab.client && messages.console.postponed);
   const busy = atLive && tab.session.running !== undefined;
+  // A screen reader does not speak a changed placeholder. A command that the page has entered needs no notice.
+  const isTypedHere = inputRef.current === document.activeElement;
+  useAnnouncement(busy && isWaitingForPlay && isTypedHere && messages.chrome.onPlay(messages.chrome.waitCall));
 
   const app = useApp();
   const isPresenting = useSettings((settings) => settings.isPresentationMode);
