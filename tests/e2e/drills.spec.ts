@@ -50,6 +50,12 @@ test('a search of the server log for an alarm that etcd does not log proposes to
   await expect(result).toHaveText('No matching lines.');
 });
 
+test('Esc leaves the console for a button without a menu, on which a screen reader stops typing', async ({ page }) => {
+  await openDrill(page, 'noSpace');
+  await prompt(page).press('Escape');
+  await expect(page.locator('[data-region="prompt"] button:not([aria-expanded]):focus')).toBeVisible();
+});
+
 test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {
   await openDrill(page, 'quorumLost');
   await expect(page.locator('[data-challenge]')).toContainText('n1’s data directory is n1.etcd.');

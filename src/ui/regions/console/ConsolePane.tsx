@@ -71,9 +71,10 @@ export function ConsolePane({ form }: ConsolePaneProps) {
     wasTyping.current = false;
   }, [active]);
 
-  /** The button that opens the console, or the menu of a console that cannot be collapsed. */
-  const lastToolbarButton = () => {
-    const buttons = root.current?.querySelectorAll<HTMLElement>(`.${styles.toolbar} button`) ?? [];
+  /** The last button that opens no menu. It is the one that opens the console, unless the console cannot be collapsed. */
+  const lastPlainButton = () => {
+    const selector = `[data-new-session], .${styles.toolbar} button:not([aria-expanded])`;
+    const buttons = root.current?.querySelectorAll<HTMLElement>(selector) ?? [];
     return [...buttons].findLast((button) => button.offsetWidth > 0);
   };
 
@@ -81,7 +82,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
   const collapse = (): void => {
     const hadFocus = root.current?.contains(document.activeElement) === true;
     flushSync(() => store.getState().setOpen(false));
-    const button = lastToolbarButton();
+    const button = lastPlainButton();
     if (hadFocus && button !== undefined && button !== document.activeElement) parkFocus(button);
   };
 
@@ -106,7 +107,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
 
   const onKeyDown = (event: KeyboardEvent): void => {
     // A console that stays open passes the second Esc on to the page.
-    if (event.key === 'Escape' && open && !(isFixed && event.target === lastToolbarButton())) {
+    if (event.key === 'Escape' && open && !(isFixed && event.target === lastPlainButton())) {
       event.stopPropagation();
       collapse();
     } else if (!isTouch && isPaneShortcut(event)) {

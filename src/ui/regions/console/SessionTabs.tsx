@@ -142,6 +142,7 @@ export function SessionTabs(props: SessionTabsProps) {
         <button
           type="button"
           className={styles.icon}
+          data-new-session
           aria-label={messages.add}
           title={messages.add}
           onClick={() => {
