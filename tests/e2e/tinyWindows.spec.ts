@@ -32,11 +32,15 @@ async function expectToScroll(page: Page): Promise<void> {
   }
 }
 
-test('a link’s menu that fits on neither side opens above or below', async ({ page }) => {
+test('a link’s menu that fits on neither side stays in the window', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 300 });
-  await openPage(page);
-  await page.locator('[data-link="4-5"]').press('m');
-  await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+  await openPage(page, { seed: 31, firstVisit: true });
+  for (const link of ['4-5', '1-5']) {
+    await page.locator(`[data-link="${link}"]`).press('m');
+    await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('menu')).toBeHidden();
+  }
 });
 
 test('a zoomed page scrolls as one, and follows the focus', async ({ page }) => {

@@ -45,7 +45,7 @@ export function MenuPopup({
   const [hasFocus] = useState(() => document.hasFocus());
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new ref moves the focus to items that load after the menu has opened
   const focusRef = useCallback((menu: HTMLElement | null) => takeFocus(menu), [items.length === 0]);
-  // Such a menu opens below or above if it fits on neither side. A dropdown scrolls instead.
+  // Such a menu opens below or above if it fits on neither side, or else covers its anchor. A dropdown scrolls instead.
   const isSideways = side === 'left' || side === 'right';
   return (
     <Menu.Root open modal={false} highlightItemOnHover={hasFocus} onOpenChange={closeUnlessPressed(onClose)}>
@@ -58,7 +58,7 @@ export function MenuPopup({
             side={side}
             align={align}
             collisionAvoidance={{ fallbackAxisSide: isSideways && !isFixed ? 'end' : 'none' }}
-            sticky={isFixed}
+            sticky={isFixed || isSideways}
             disableAnchorTracking={isFixed}
           >
             <Menu.Popup
