@@ -9,7 +9,7 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, boxOf, openPage, openUnseeded, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 import { serveReleasedLesson } from './lessonFixtures.ts';
-import { chooseMenuItem, linkField } from './navigation.ts';
+import { chooseMenuItem, linkField, moreLinesButton, splitConsole } from './navigation.ts';
 
 const ZOOMED = { width: 480, height: 236 };
 const TINY_WINDOWS = [{ width: 640, height: 300 }, { width: 320, height: 256 }, ZOOMED];
@@ -41,6 +41,17 @@ test('a link’s menu that fits on neither side stays in the window', async ({ p
     await page.keyboard.press('Escape');
     await expect(page.getByRole('menu')).toBeHidden();
   }
+});
+
+test('the buttons beside a narrow prompt stay in the window', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 657 });
+  await openPage(page);
+  await prompt(page).focus();
+  await splitConsole(page);
+  for (const key of 'abcdefghijkl') await typeLine(page, `get ${key}`);
+  await page.keyboard.press('Shift+PageUp');
+  await expect(moreLinesButton(page)).toBeVisible();
+  await expect(button(page, ENGLISH.console.stopLabel)).toBeInViewport({ ratio: 1 });
 });
 
 test('a zoomed page scrolls as one, and follows the focus', async ({ page }) => {
