@@ -9,7 +9,7 @@ import { expect, type Page } from '@playwright/test';
 import { ENGLISH, OPENING_NOTICES } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
 import { holdChunks } from './heldChunks.ts';
-import { openUnseeded, pauseWhenReady, ready, runLine, setInitialSettings } from './helpers.ts';
+import { openUnseeded, ready, replacing, runLine, setInitialSettings } from './helpers.ts';
 import { leaveLessonButton, toasts, whenAutosaving } from './navigation.ts';
 
 const hashIn = (file: string) => /#assignment=\S+/.exec(readFileSync(`tests/released/recorded/1fda3903/${file}`, 'utf8'))?.[0];
@@ -65,8 +65,8 @@ test('leaving a linked lesson leads to the run that the tab had before', async (
   await whenAutosaving(page);
   await runLine(page, 'put color blue');
   await page.goto('./?lesson=L02');
-  await leaveLessonButton(page).click();
+  await expect(leaveLessonButton(page)).toBeVisible();
+  await replacing(page, () => leaveLessonButton(page).click());
   await expect(page.locator('[data-lesson]')).toHaveCount(0);
-  await pauseWhenReady(page);
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 });
