@@ -49,7 +49,8 @@ async function startOwnRun(page: Page): Promise<void> {
 }
 
 async function returnToOwnRun(page: Page): Promise<void> {
-  await page.locator('[data-action="backToMyRun"]').click();
+  // The button names its earlier target until the recent runs have been read again.
+  await page.getByRole('button', { name: 'Back to my cluster · Five members' }).click();
   await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
   await expectOnly(page, 'own');
 }
