@@ -8,7 +8,17 @@ import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, openUnseeded, prompt, ready, runLine, SECOND } from './helpers.ts';
-import { actionButton, chooseMenuItem, helpButton, menuButton, openConsole, openView, phoneTab, viewTab } from './navigation.ts';
+import {
+  actionButton,
+  chooseMenuItem,
+  helpButton,
+  menuButton,
+  openConsole,
+  openView,
+  phoneTab,
+  viewContent,
+  viewTab,
+} from './navigation.ts';
 import { walkTabStops } from './tabStops.ts';
 
 const { outline } = ENGLISH;
@@ -75,6 +85,9 @@ test('every Tab stop can be seen and heard, with a console and a partition, and 
   for (const view of ['store', 'sequence', 'timeline', 'events', 'rules'] as const) {
     await openView(page, view);
     await ready(page);
+    // The answer to a view's first query replaces some of its Tab stops.
+    await expect(viewContent(page, view)).not.toContainText(ENGLISH.panels.loading);
+    if (view === 'rules') await expect(page.locator('[data-has-decision]')).toBeVisible();
     if (view === 'events') await expectOutline(page, [headings.view, ENGLISH.workbench.tabs.events]);
     await expectGoodTabStops(page);
   }
