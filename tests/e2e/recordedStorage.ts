@@ -17,6 +17,8 @@ type Encoded =
   | boolean
   | { readonly v: string }
   | { readonly ref: number }
+  /** A typed array: its bytes in base64, and its kind. */
+  | { readonly ta: { readonly b: string; readonly k: 'ui8' | 'ui32' } }
   | { readonly id: number; readonly a: readonly Encoded[] }
   | { readonly id: number; readonly o: readonly Entry<string>[] }
   | { readonly id: number; readonly m: readonly Entry<Encoded>[] };
@@ -47,6 +49,10 @@ async function writeStorage(json: string): Promise<void> {
     if ('ref' in encoded) return objects.get(encoded.ref);
     if ('v' in encoded && encoded.v === 'undefined') return undefined;
     if ('v' in encoded && encoded.v === 'null') return null;
+    if ('ta' in encoded) {
+      const bytes = Uint8Array.from(atob(encoded.ta.b), (char) => char.charCodeAt(0));
+      return encoded.ta.k === 'ui8' ? bytes : new Uint32Array(bytes.buffer);
+    }
     const inner = (each: Encoded) => decode(each, objects);
     let value: unknown;
     if ('a' in encoded) value = encoded.a.map(inner);

@@ -1,5 +1,5 @@
 /**
- * Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
+ * The last release's scripts, and the files, links and browser storage of every release, work on the page (tests/released/README.md).
  *
  * @covers src/ui/persistence
  * @covers src/ui/app/scriptingApi.ts
@@ -13,9 +13,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { IS_EXHAUSTIVE } from '../scale.ts';
 import { resetTab, test } from './fixtures.ts';
 import {
+  ACTIVE_PANE,
   advanceBy,
   consoleLines,
   drop,
@@ -25,13 +27,16 @@ import {
   pauseWhenReady,
   ready,
   replacing,
+  runLine,
   SECOND,
+  sessionTab,
   typeLine,
 } from './helpers.ts';
 import { serveLesson, walkTo } from './lessonFixtures.ts';
 import {
   chooseMenuItem,
   divider,
+  helpButton,
   learnButton,
   leaveLessonButton,
   openFromCatalog,
@@ -44,35 +49,11 @@ import { type RecordedStorage, restoreStorage } from './recordedStorage.ts';
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
 
-/** The result of `page.js`: fields are listed with their types. */
-interface ScriptResult {
-  readonly fields: Readonly<Record<string, readonly string[]>>;
-}
-
-/** Releases with the same script share a page load. */
-const releasesByScript = new Map<string, string[]>();
-for (const release of readdirSync(new URL('../released/recorded', import.meta.url))) {
-  const script = fileOf(`${release}/page.js`).toString();
-  releasesByScript.set(script, [...(releasesByScript.get(script) ?? []), release]);
-}
-
-for (const [script, releases] of releasesByScript) {
-  test(`${releases.join(', ')}: a script for window.etcdscope finds every field it used, and gets the same run`, async ({
-    page,
-  }) => {
-    await page.goto('./?seed=7');
-    await page.waitForFunction(() => window.etcdscope !== undefined);
-    const { fields: currentFields, ...currentValues } = await page.evaluate<ScriptResult>(script);
-    for (const release of releases) {
-      const { fields: recordedFields, ...recordedValues }: ScriptResult = jsonOf(`${release}/page.json`);
-      expect(currentValues, release).toMatchObject(recordedValues);
-      const missing = Object.entries(recordedFields).flatMap(([objectName, fields]) =>
-        fields.filter((field) => !currentFields[objectName]?.includes(field)).map((field) => `${objectName}: ${field}`),
-      );
-      expect(missing, release).toEqual([]);
-    }
-  });
-}
+test("a script that follows the last release's docs gets the same results from window.etcdscope", async ({ page }) => {
+  await page.goto('./?seed=7');
+  await page.waitForFunction(() => window.etcdscope !== undefined);
+  expect(await page.evaluate(fileOf('21839cd2/page.js').toString())).toMatchObject(jsonOf('21839cd2/page.json'));
+});
 
 /** Opens the page with the recorded IndexedDB databases and web storage. */
 async function openWithStorage(page: Page, path: string, isSameTab: boolean): Promise<void> {
@@ -260,6 +241,48 @@ test('1f2f5c16: a failed put keeps its hint, and a withheld paste is reported wh
   await expect.poll(hints).toEqual([expect.stringContaining('majority')]);
   await advanceBy(page, 6 * SECOND);
   await expect.poll(async () => (await hints()).at(-1)).toContain('Not run: user add bob # 3 more lines hidden');
+});
+
+test.describe('21839cd2', () => testStoredRuns('21839cd2', {}));
+
+test('21839cd2: hints keep their proposed lines, and single-key shortcuts stay off', async ({ page }) => {
+  await openWithStorage(page, '21839cd2/storage-with-hints.json', true);
+  await pauseWhenReady(page);
+  await expect(page.getByRole('log').locator('[data-kind="hint"]')).toContainText([
+    'get /app/ --prefix',
+    'get /app/a',
+    'del /app/ --prefix',
+    'for i in 1 2',
+    'n1',
+  ]);
+  await helpButton(page).click();
+  await expect(page.getByRole('checkbox', { name: ENGLISH.help.singleKeys })).not.toBeChecked();
+});
+
+test('21839cd2: running programs go on from storage that has a checkpoint, and from a file', async ({ page }) => {
+  const output = page.locator(ACTIVE_PANE).getByRole('log');
+  async function expectPrograms(): Promise<void> {
+    await pauseWhenReady(page);
+    await sessionTab(page, 5).click();
+    await expect(output).toContainText('still');
+    await sessionTab(page, 4).click();
+    await expect(output).toContainText('watch /app/ --prefix');
+    await sessionTab(page, 6).click();
+    // Each key expires within 60 s unless its program renews the lease.
+    await advanceBy(page, 70 * SECOND);
+    const keys = await runLine(page, 'get "" --prefix --keys-only');
+    expect(keys.join(' ')).toMatch(/alive .* job\/\w+ .* svc\/\w+/);
+    await runLine(page, 'put alive again --ignore-lease');
+    await advanceBy(page, SECOND);
+    await sessionTab(page, 5).click();
+    await expect(output).toContainText('again');
+  }
+
+  await openWithStorage(page, '21839cd2/storage-with-programs.json', true);
+  await expectPrograms();
+
+  await replacing(page, () => drop(page, 'programs.etcdscope.json', fileOf('21839cd2/programs.etcdscope.json')));
+  await expectPrograms();
 });
 
 test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {

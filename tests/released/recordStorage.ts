@@ -10,10 +10,12 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { advanceBy, inPage, openUnseeded, paste, pause, runLine, SECOND, typeLine } from '../e2e/helpers.ts';
+import { advanceBy, inPage, openUnseeded, pause, pauseWhenReady, runLine, SECOND, typeLine } from '../e2e/helpers.ts';
 import * as ui from '../e2e/navigation.ts';
 
-const RELEASE = '1f2f5c16';
+const RELEASE = '21839cd2';
+/** Autosave is throttled. */
+const AUTOSAVE_DELAY_MS = 8_000;
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL(`recorded/${RELEASE}/`, import.meta.url));
@@ -31,7 +33,7 @@ async function saveAndClose(page: Page, name: string): Promise<string> {
 }
 
 async function saveStorage(page: Page, name: string): Promise<void> {
-  await page.waitForTimeout(8_000); // autosave is throttled
+  await page.waitForTimeout(AUTOSAVE_DELAY_MS);
   const { origins } = await page.context().storageState({ indexedDB: true });
   writeJson(name, { ...origins[0], origin: undefined, sessionStorage: await page.evaluate(() => ({ ...sessionStorage })) });
 }
@@ -59,28 +61,40 @@ async function recordBranches(page: Page): Promise<void> {
   await saveStorage(page, 'storage.json');
 }
 
-/** Without a quorum, a put has failed and a get waits. Behind it is a paste with a syntax error, whose password is not stored. */
-async function recordQueue(page: Page): Promise<void> {
-  await inPage(page, (run) => run.actAll([2, 3, 4].map((member) => ({ type: 'crash', member }))));
-  await advanceBy(page, 3 * SECOND);
-  await runLine(page, 'put mine 123');
-  await typeLine(page, 'get mine');
-  await paste(page, 'user add bob\ns3cret\ns3cret\nget <key>');
+/** The hints that are new in this release, and a put that fails at a member that shuts down. Single-key shortcuts are off. */
+async function recordHints(page: Page): Promise<void> {
+  await ui.chooseMenuItem(page, 'view', 'singleKeyShortcuts');
+  for (const line of ['put /app/a 1', "get '/app/*'", 'get /b /app/a', 'del /app/']) await runLine(page, line);
+  await typeLine(page, 'for i in 1 2; do etcdctl put i $i; sleep 60; done');
+  await page.waitForTimeout(3_000); // the shell loads in real time
   await advanceBy(page, SECOND);
-  await saveStorage(page, 'storage-with-queue.json');
+  await page.waitForTimeout(AUTOSAVE_DELAY_MS);
+  await page.reload();
+  await pauseWhenReady(page);
+  await inPage(page, (run) => run.actAll([2, 3, 4].map((member) => ({ type: 'crash', member }))));
+  await typeLine(page, 'put mine 123');
+  await advanceBy(page, SECOND);
+  await inPage(page, (run) => run.act({ type: 'shutdown', member: 1 }));
+  await advanceBy(page, 20 * SECOND);
+  await saveStorage(page, 'storage-with-hints.json');
 }
 
-/** n1 and then n2 are forced, and n2 exits as removed. */
-async function recordForcedMembers(page: Page): Promise<void> {
-  await runLine(page, 'put mine 123');
-  await inPage(page, (run) => run.actAll([1, 2, 3, 4, 5].map((member) => ({ type: 'crash', member }))));
-  for (const member of [1, 2]) {
-    await inPage(page, (run, forced) => run.act({ type: 'forceNewCluster', member: forced }), member);
-    await advanceBy(page, 6 * SECOND);
+/** Five consoles renew a lease, hold a lock, lead an election, and watch. A sixth is free. The run gets a checkpoint. */
+async function recordPrograms(page: Page): Promise<void> {
+  const [granted = ''] = await runLine(page, 'lease grant 10');
+  const lease = granted.split(' ')[1];
+  await runLine(page, `put alive yes --lease=${lease}`);
+  for (const line of [`lease keep-alive ${lease}`, 'lock job', 'elect svc a', 'watch /app/', 'watch alive']) {
+    await typeLine(page, line);
+    await advanceBy(page, SECOND);
+    await ui.newSessionButton(page).click();
   }
-  await runLine(page, 'get mine');
+  await runLine(page, 'put alive still --ignore-lease');
+  await inPage(page, (run) => run.act({ type: 'shutdown', member: 5 }));
+  await advanceBy(page, 200 * SECOND);
   await ui.openShare(page);
-  writeJson('links.json', { forced: await saveAndClose(page, 'forced.etcdscope.json') });
+  writeJson('links.json', { programs: await saveAndClose(page, 'programs.etcdscope.json') });
+  await saveStorage(page, 'storage-with-programs.json');
 }
 
 const server = await serve({ root: join(checkout, 'dist') });
@@ -93,7 +107,7 @@ async function firstVisit(): Promise<Page> {
 }
 
 try {
-  for (const record of [recordBranches, recordQueue, recordForcedMembers]) await record(await firstVisit());
+  for (const record of [recordBranches, recordHints, recordPrograms]) await record(await firstVisit());
 } finally {
   await browser.close();
   await server.close();

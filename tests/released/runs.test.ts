@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { decodeRunLink, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`recorded/${name}`, import.meta.url), 'latin1');
-const links = ['4eb0599c', '2a0f1a36', 'e565cf13', '88d38432', '1fda3903', 'e080805f', '1f2f5c16'].flatMap((release) =>
+const links = ['4eb0599c', '2a0f1a36', 'e565cf13', '88d38432', '1fda3903', 'e080805f', '1f2f5c16', '21839cd2'].flatMap((release) =>
   Object.entries<string>(JSON.parse(fileOf(`${release}/links.json`))).map(([name, hash]) => [`${release}/${name}`, hash] as const),
 );
-for (const release of ['ba615d7e', '2a0f1a36', 'e565cf13', '1fda3903', 'c8514528', 'b20cb4c2', 'e080805f', '1f2f5c16'])
+for (const release of ['ba615d7e', '2a0f1a36', 'e565cf13', '1fda3903', 'c8514528', 'b20cb4c2', 'e080805f', '1f2f5c16', '21839cd2'])
   links.push([`${release}/run`, JSON.parse(fileOf(`${release}/run.json`)).hash]);
 
 function writtenAgain(read: ReturnType<typeof readRunFile>): unknown {
