@@ -41,7 +41,7 @@ function hasChanges(key: string, count: number): string {
 
 async function openPrompt(browser: Browser, url: string, scenario: object): Promise<Page> {
   const page = await openPlan(browser, url, { scenario: { seed: 1, ...scenario }, journal: [], openAt: 4 * SECOND });
-  await page.evaluate('etcdscope.run().play(); etcdscope.wake(); etcdscope.run().prove().then(etcdscope.whenIdle)');
+  await page.evaluate('etcdscope.run().play(); etcdscope.wake(); etcdscope.run().verifyReplay().then(etcdscope.whenIdle)');
   await page.click(CONSOLE_INPUT);
   return page;
 }

@@ -21,7 +21,7 @@ import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 const SECONDS = 8;
 const ROUNDS = 3;
-const PACE = 1 / 100;
+const SPEED = 1 / 100;
 
 /** RaftScope's simulation runs from the load event on. */
 const LOADED = "performance.getEntriesByType('navigation')[0].loadEventEnd";
@@ -157,7 +157,7 @@ function raftscope(url: string): Peer {
       const speed = (value: number) => page.evaluate(`$('#speed').slider('setValue', ${value})`);
       await speed(1); // a tenth
       await page.waitForFunction("state.current.servers.some((one) => one.state === 'leader')", undefined, { polling: 50 });
-      await speed(-Math.log10(PACE));
+      await speed(-Math.log10(SPEED));
     },
     async load(page, perSecond) {
       await page.evaluate(`setInterval(() => {
@@ -180,7 +180,7 @@ function etcdscope(url: string): Peer {
         await page.evaluate(`void window.etcdscope.open({ scenario: { members: ${members} }, openAt: 4e6 })`);
         await page.waitForFunction(ready, undefined, { polling: 50 });
       }
-      await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
+      await page.evaluate(`window.etcdscope.run().setSpeed(${SPEED})`);
     },
     load: startPutWorkload,
     recordPainter: recordDrawTimes,

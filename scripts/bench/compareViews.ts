@@ -26,7 +26,7 @@ const PLAN = {
 async function measure(browser: Browser, url: string, { query }: Subject): Promise<Figures> {
   const firstLoad = await load(browser, url, { ...GOALS.cluster, query });
   const page = await openPlan(browser, url + query, PLAN);
-  await page.evaluate('etcdscope.run().setPace(1); etcdscope.run().play(); etcdscope.wake()');
+  await page.evaluate('etcdscope.run().setSpeed(1); etcdscope.run().play(); etcdscope.wake()');
   const closeMenu = () => page.press('[role="menu"]', 'Escape');
   // Loads the menu's chunks.
   await openMemberMenu(page);

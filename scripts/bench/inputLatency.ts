@@ -8,7 +8,7 @@ import { startPutWorkload } from './putWorkload.ts';
 
 export const CPU_SLOWDOWN = 4;
 const PUTS_PER_SECOND = 10;
-const PACE = 1 / 100;
+const SPEED = 1 / 100;
 const ROUNDS = 5;
 /** Wait before and after each interaction, ms. */
 const SETTLE_MS = 700;
@@ -22,7 +22,7 @@ export async function openBusyPage(browser: Browser, url: string): Promise<Page>
   await page.goto(url);
   await page.waitForFunction("window.etcdscope?.run().state().phase === 'ready'");
   await page.waitForSelector(CONSOLE_INPUT);
-  await page.evaluate(`window.etcdscope.run().setPace(${PACE})`);
+  await page.evaluate(`window.etcdscope.run().setSpeed(${SPEED})`);
   await startPutWorkload(page, PUTS_PER_SECOND);
   return page;
 }

@@ -49,7 +49,7 @@ export async function countCalls(page: Page, scripts: readonly string[]): Promis
   await session.send('Profiler.startPreciseCoverage', { callCount: true });
   await page.evaluate(`(async () => {
     const run = etcdscope.run();
-    run.setPace(1);
+    run.setSpeed(1);
     run.play();
     await frameWhen(() => run.playhead() > 6_000_000);
     run.pause();

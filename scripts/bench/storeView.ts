@@ -27,7 +27,7 @@ export function snapshotWithKeys(prefix: string, keyCount: number, revisionCount
 
 /** Milliseconds from the click to the end of the first frame with a bar. The first opening also loads the view's code. */
 export async function measureStoreOpening(page: Page): Promise<number[]> {
-  await page.evaluate(`${HELPERS}; etcdscope.run().prove().then(etcdscope.whenIdle)`);
+  await page.evaluate(`${HELPERS}; etcdscope.run().verifyReplay().then(etcdscope.whenIdle)`);
   const times: number[] = [];
   for (let turn = 0; turn <= TURNS; turn++) {
     times.push(await switchTo(page, 'store'));
@@ -39,7 +39,7 @@ export async function measureStoreOpening(page: Page): Promise<number[]> {
 /** Animation frames per second at real time and a quarter of the CPU, with each region in turns. */
 export async function measureRegionFrameRates(page: Page): Promise<Record<keyof typeof CONTENT, number[]>> {
   const session = await page.context().newCDPSession(page);
-  await page.evaluate(`${HELPERS}; etcdscope.run().setPace(1); etcdscope.run().play(); etcdscope.wake()`);
+  await page.evaluate(`${HELPERS}; etcdscope.run().setSpeed(1); etcdscope.run().play(); etcdscope.wake()`);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   const rates: Record<keyof typeof CONTENT, number[]> = { log: [], store: [] };
   for (let turn = 0; turn < TURNS; turn++)

@@ -32,17 +32,17 @@ interface ScriptingApi {
   paints(): number;
 }
 interface Run {
-  state(): { readonly phase: string; readonly failure: string; readonly proof: string };
+  state(): { readonly phase: string; readonly failure: string; readonly replayCheck: string };
   frame(): { readonly flights: readonly unknown[]; readonly members: readonly { readonly role: string }[] };
   live(): number;
   play(): void;
   pause(): void;
   seek(time: number): void;
   backToLive(): void;
-  setPace(pace: number): void;
+  setSpeed(speed: number): void;
   whenIdle(): Promise<void>;
   advanceTo(time: number): Promise<void>;
-  prove(): Promise<void>;
+  verifyReplay(): Promise<void>;
 }
 interface PageCounters {
   /** Number of `requestAnimationFrame` calls. */
@@ -142,7 +142,7 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
   const worst = { interval99: 0, work50: 0 };
   const pausedPaints: number[] = [];
   const pausedFrames: number[] = [];
-  for (const [name, pace] of [
+  for (const [name, speed] of [
     ['1:50', 1 / 50],
     ['1', 1],
   ] as const) {
@@ -157,14 +157,14 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
     for (let run = 0; run < RUNS; run++) {
       const page = await open(browser, url);
       const from = 6 * SECOND;
-      const duration = (pace === 1 ? 30 : 2) * SECOND;
+      const duration = (speed === 1 ? 30 : 2) * SECOND;
       await openPlannedRun(page, { latency: 200_000 }, workload(from, from + 3 * SECOND + duration, 100), from + 3 * SECOND);
       await browser.startTracing(page, TRACE_OPTIONS);
       const painter = await recordDrawTimes(page);
       const inFlight = await page.evaluate(
-        async ({ pace, lasts }) => {
+        async ({ speed, lasts }) => {
           const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
-          run.setPace(pace);
+          run.setSpeed(speed);
           run.play();
           const flights: number[] = [];
           for (const end = performance.now() + lasts; performance.now() < end; ) {
@@ -176,7 +176,7 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
           if (run.state().phase === 'failed') throw new Error(run.state().failure);
           return flights;
         },
-        { pace, lasts: RUN_MS },
+        { speed, lasts: RUN_MS },
       );
       const drawn = await painter.evaluate(() => (globalThis as unknown as DrawTimesScope).drawn);
       samples.rate.push(framesPerSecond(drawn, RUN_MS));
@@ -246,14 +246,16 @@ async function tenMinutes(browser: Browser, url: string): Promise<BenchFigure[]>
       async (to) => {
         const run = (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run();
         await run.advanceTo(to);
-        await run.prove();
+        await run.verifyReplay();
       },
       minute * 60 * SECOND,
     );
     log(`${minute} of 10 virtual minutes after ${((Date.now() - started) / 1_000).toFixed(0)} s`);
   }
-  const proof = await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().state().proof);
-  if (proof !== 'same') throw new Error(`the historian's run differs from the page's: ${proof}`);
+  const replayCheck = await page.evaluate(
+    () => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().state().replayCheck,
+  );
+  if (replayCheck !== 'same') throw new Error(`the historian's run differs from the page's: ${replayCheck}`);
   const heaps = await heapsOf(page);
   log(`heaps: ${[...heaps].map(([name, bytes]) => `${name} ${(bytes / 1e6).toFixed(0)} MB`).join(', ')}`);
   const seeks = await page.evaluate(
@@ -296,7 +298,7 @@ async function inspection(browser: Browser, url: string): Promise<BenchFigure[]>
   const page = await open(browser, url);
   const end = 600 * SECOND;
   await openPlannedRun(page, {}, workload(2 * SECOND, end, 5), end);
-  await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().prove());
+  await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().verifyReplay());
   const scriptsBefore = await loadedScripts(page);
   const { messages, open: openTime, pans } = await measureDiagram(page);
   const inspections = await measureInspector(page, end);

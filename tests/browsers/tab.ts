@@ -1,6 +1,6 @@
 /** A user's actions in a tab, as real pointer and key events, on top of either browser's driver. */
 import { expect } from '@playwright/test';
-import type { ScriptedRun } from '../../src/ui/app/scriptAliases.ts';
+import type { Run } from '../../src/workers/index.ts';
 import type { Driver } from './driver.ts';
 
 const KEY_CODES: Readonly<Record<string, string>> = { '\n': '\uE007' };
@@ -17,7 +17,7 @@ export class Tab {
     return this.resultOf(`(${callback})(...${JSON.stringify(args)})`);
   }
 
-  withRun<T>(callback: (run: ScriptedRun) => T | Promise<T>): Promise<T> {
+  withRun<T>(callback: (run: Run) => T | Promise<T>): Promise<T> {
     return this.resultOf(`(${callback})(window.etcdscope.run())`);
   }
 

@@ -100,7 +100,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await page.keyboard.press('PageUp');
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
   expect(await playhead(page)).toBe(first);
-  await inPage(page, (run) => run.setPace(1));
+  await inPage(page, (run) => run.setSpeed(1));
   await page.keyboard.press('Space');
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
   expect(await inPage(page, (run) => [run.playhead(), run.state().playing])).toEqual([second, false]);
@@ -172,7 +172,7 @@ test('a run that diverges from its saved digests says from when', async ({ page 
   await ready(page);
   // After these queries the page's own check has finished too, without a warning.
   await inPage(page, async (run) => {
-    for (let i = 0; i < 10; i++) await run.meaningAt(run.live());
+    for (let i = 0; i < 10; i++) await run.query('resultDigest', run.live());
   });
   await expect(toasts(page)).not.toContainText('differently');
   // As if saved by a release that had another result at six seconds.

@@ -57,7 +57,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await page.keyboard.press('m');
     await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(() => inPage(page, (run) => [run.playhead(), run.live() > run.playhead()])).toEqual([questionTime, true]);
-    expect(await inPage(page, (run) => JSON.stringify(run.state().about))).not.toMatch(/timeout|isRight/);
+    expect(await inPage(page, (run) => JSON.stringify(run.state().annotations))).not.toMatch(/timeout|isRight/);
     await expect(page.locator('[data-region="writer"], [data-action="mark"]')).toHaveCount(0);
     await page.keyboard.press('/');
     await page.locator('[data-region="prompt"] input').fill('put a 1');

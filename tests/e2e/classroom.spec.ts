@@ -18,7 +18,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
   if (!link.ok) throw new Error('the run does not fit in a link');
   await openUnseeded(page, `./#run=${link.value}`);
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
-  await inPage(page, (run) => run.setPace(10));
+  await inPage(page, (run) => run.setSpeed(10));
   await openClassSetup(page);
   const opening = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Start with speaker notes' }).click();

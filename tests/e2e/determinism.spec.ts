@@ -22,16 +22,16 @@ interface LiveState {
   readonly hash: string;
   readonly digests: readonly string[];
   readonly plan: { readonly scenario: Scenario; readonly journal: readonly JournalEntry[] };
-  readonly proof: string;
+  readonly replayCheck: string;
 }
 
 function readLiveState(page: Page): Promise<LiveState> {
   return inPage(page, async (run) => {
-    await run.prove();
+    await run.verifyReplay();
     const at = run.live();
     const hash = run.traceHash();
     const digests = await run.digests();
-    return { at, hash, digests, plan: { scenario: run.scenario, journal: run.journal() }, proof: run.state().proof };
+    return { at, hash, digests, plan: { scenario: run.scenario, journal: run.journal() }, replayCheck: run.state().replayCheck };
   });
 }
 
@@ -64,8 +64,8 @@ test('cuts, crashes, uneven links and requests give the same result with every d
     await openPlan(page, { scenario, journal: played, openAt: SECOND, pacing });
     await expectMemberWorkers(page, 5);
     await inPage(page, (run, end) => run.advanceTo(end), until);
-    const { at, plan, proof, hash, digests } = await readLiveState(page);
-    expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
+    const { at, plan, replayCheck, hash, digests } = await readLiveState(page);
+    expect({ at, journal: plan.journal, replayCheck }).toEqual({ at: until, journal: played, replayCheck: 'same' });
     expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
   }
   const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
@@ -95,11 +95,11 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
   await popup.getByRole('button', { name: 'Heal all faults' }).click();
   await advanceBy(page, 2 * SECOND);
   await expect(actionButton(page, 'faults')).toHaveText('Faults');
-  const { at, plan, proof, hash, digests } = await readLiveState(page);
+  const { at, plan, replayCheck, hash, digests } = await readLiveState(page);
   const injected = plan.journal.filter((entry) => entry.at <= last.at && entry.action.type !== 'call');
   expect(injected.length).toBeGreaterThan(2 * CHAOS_KINDS.length);
   expect(actions).toEqual(expect.arrayContaining(injected.map((entry) => ({ at: entry.at, action: entry.action }))));
-  expect(proof).toBe('same');
+  expect(replayCheck).toBe('same');
   expect(replayInNode(plan, at)).toEqual({ hash, digests });
 });
 
@@ -110,7 +110,7 @@ test('actions during playback replay identically from the journal', MEMBER_WORKE
   // The actions do not wait for the run, so each arrives in the middle of other work.
   await inPage(page, async (run) => {
     run.play();
-    run.setPace(1);
+    run.setSpeed(1);
     const acting = (async () => {
       let shown = run.live();
       for (let act = 0; act < 60; act++) {
@@ -164,7 +164,7 @@ test('actions during playback replay identically from the journal', MEMBER_WORKE
   expect(live.plan.journal.length).toBeGreaterThan(60);
   expect(live.digests.filter((digest) => digest !== '').length).toBeGreaterThan(2);
   expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
-  expect(live.proof).toBe('same');
+  expect(live.replayCheck).toBe('same');
 });
 
 test('a member that throws stops alone, and the page reports it and continues', MEMBER_WORKERS, async ({ page }) => {
@@ -217,5 +217,5 @@ test('a member that throws stops alone, and the page reports it and continues', 
   const live = await readLiveState(page);
   expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
   expect(replayInNode(live.plan, live.at, 'oneByOne')).toEqual({ hash: live.hash, digests: live.digests });
-  expect(live.proof).toBe('same');
+  expect(live.replayCheck).toBe('same');
 });

@@ -33,7 +33,7 @@ test('each exhibit opens from the palette and responds', async ({ page }) => {
   await exhibit.getByRole('textbox', { name: 'value' }).fill('值');
   await expect(exhibit).toContainText('{"key":"bmFtZQ==","value":"5YC8"}');
 
-  await inPage(page, (run) => run.setPace(1));
+  await inPage(page, (run) => run.setSpeed(1));
   await open('A transaction: compares, success, failure');
   await click('put seat free');
   await expect(exhibit.getByRole('status').first()).toHaveText('OK');

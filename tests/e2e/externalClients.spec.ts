@@ -64,13 +64,13 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   await playButton(page).click();
   await put;
   await expect(bar(page)).toContainText('Connected, in real time');
-  expect(await inPage(page, (run) => run.state().pace)).toBe(1);
+  expect(await inPage(page, (run) => run.state().speed)).toBe(1);
 
   // The minority has no quorum. Tenfold speed shortens etcd's timeout of seven seconds.
   // The pause lets the put arrive while n1 still knows a leader; a later one fails with another error.
   await inPage(page, (run) => {
     run.pause();
-    run.setPace(10);
+    run.setSpeed(10);
     run.act({
       type: 'cut',
       cause: 'hand',

@@ -330,7 +330,7 @@ test('the page works where a site requires Trusted Types', MEMBER_WORKERS, async
   await typeLine(page, 'put a 1; put b 2 | cat');
   await advanceBy(page, SECOND);
   await waitForPrompt(page);
-  expect(await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'b')).keys.length)).toBe(1);
+  expect(await inPage(page, async (run) => (await run.query('store', run.live(), 1, 'b')).keys.length)).toBe(1);
   // The image is laid out in an iframe, whose `srcdoc` needs the policy's approval.
   await openShare(page);
   await page.getByRole('button', { name: 'Export image' }).click();

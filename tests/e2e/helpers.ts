@@ -3,8 +3,8 @@
  * Tests wait for cluster states within a bound of virtual time, so the speed of the machine does not matter.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { ScriptedRun as Run } from '../../src/ui/app/scriptAliases.ts';
 import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
+import type { Run } from '../../src/workers/index.ts';
 
 export const SECOND = 1_000_000;
 

@@ -257,7 +257,7 @@ test('moving through time', async ({ page }) => {
       await page.mouse.move(box.x + box.width - 5, box.y + y);
     }
     expect(await inPage(page, (run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
-    await inPage(page, (run, pace) => run.setPace(pace), SLOWEST); // the replay must not reach the live edge
+    await inPage(page, (run, speed) => run.setSpeed(speed), SLOWEST); // the replay must not reach the live edge
     await page.getByRole('button', { name: 'Replay' }).click();
     await expect.poll(playhead).toBeGreaterThan(put);
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

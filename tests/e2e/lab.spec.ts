@@ -10,7 +10,7 @@ import { chooseClusterSize, openFromCatalog, shareLink } from './navigation.ts';
 
 test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page }) => {
   const banner = page.getByRole('region', { name: 'Unsafe: no-fsync' });
-  const seekToCaption = (index: number) => inPage(page, (run, i) => run.seek(run.state().about.marks.at(i)?.at ?? 0), index);
+  const seekToCaption = (index: number) => inPage(page, (run, i) => run.seek(run.state().annotations.marks.at(i)?.at ?? 0), index);
   await openPage(page);
   await openFromCatalog(page, 'no-fsync');
   await expect(banner).toBeVisible();

@@ -27,7 +27,7 @@ const heading = (page: Page, name: string | RegExp) => page.getByRole('heading',
 const isPlaying = (page: Page) => inPage(page, (run) => run.state().playing);
 
 /** Makes the current run's next playback last until it is skipped. */
-const slowDown = (page: Page) => inPage(page, (run, pace) => run.setPace(pace), SLOWEST);
+const slowDown = (page: Page) => inPage(page, (run, speed) => run.setSpeed(speed), SLOWEST);
 
 /** Skips the playback that has just started. It must be slowed down, or it may end first. */
 async function skip(page: Page): Promise<void> {

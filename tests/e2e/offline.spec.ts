@@ -147,7 +147,7 @@ test('after a deploy that deletes the old chunks, Reload installs the new versio
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload the page' }).click()]);
   await expect(page.locator('script[type=module]')).toHaveAttribute('src', /-next\.js$/);
   await pauseWhenReady(page);
-  expect(await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'kept')).keys.length)).toBe(1);
+  expect(await inPage(page, async (run) => (await run.query('store', run.live(), 1, 'kept')).keys.length)).toBe(1);
   await chooseMenuItem(page, 'teach', 'writeLesson');
   await page.getByRole('button', { name: 'Start with an example' }).click();
   await expect(page.getByRole('textbox', { name: 'The lesson’s YAML' })).toBeFocused();

@@ -73,6 +73,6 @@ test('a write right after opening cancels the remaining example put', async ({ p
     await inPage(page, (run) => run.journal().map(({ action }) => (action.type === 'call' ? action.text : action.type))),
   ).toEqual(['put name etcd', 'put color red', 'put color blue', 'get color']);
   // The run still matches a replay of its journal.
-  await inPage(page, (run) => run.prove());
-  expect(await inPage(page, (run) => run.state().proof)).toBe('same');
+  await inPage(page, (run) => run.verifyReplay());
+  expect(await inPage(page, (run) => run.state().replayCheck)).toBe('same');
 });

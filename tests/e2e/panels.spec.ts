@@ -57,7 +57,7 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await runLine(page, 'put fruit apple');
   await runLine(page, 'del fruit');
   await runLine(page, 'put fruit pear');
-  const versions = await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []);
+  const versions = await inPage(page, async (run) => (await run.query('store', run.live(), 1, 'fruit')).keys[0]?.versions ?? []);
   const [apple = 0, deletion = 0, pear = 0] = versions.map((version) => version.modRevision);
   await openView(page, 'keys');
   const keys = panel(page, 'keys');
@@ -169,7 +169,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   await runLine(page, 'put fruit pear');
   await advanceBy(page, SECOND / 10);
   const [apple = 0, pear = 0] = await inPage(page, async (run) =>
-    ((await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []).map((version) => version.modRevision),
+    ((await run.query('store', run.live(), 1, 'fruit')).keys[0]?.versions ?? []).map((version) => version.modRevision),
   );
   const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
   await openView(page, 'watches');

@@ -166,7 +166,9 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
       await expect(logCell(page, member, stale)).toHaveAttribute('data-term', String(second.term));
       await expect(memberState(page, member)).toHaveAttribute('data-value', 'amber');
     }
-    const stores = await inPage(page, (run) => Promise.all([1, 2, 3, 4, 5].map((member) => run.memberAt(member, run.live()))));
+    const stores = await inPage(page, (run) =>
+      Promise.all([1, 2, 3, 4, 5].map((member) => run.query('member', run.live(), member))),
+    );
     for (const { pairs, revision } of stores)
       expect({ pairs, revision }).toEqual({ pairs: stores[0]?.pairs, revision: stores[0]?.revision });
     expect(stores[0]?.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
@@ -228,7 +230,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
     await expect(memberState(page, crashed)).toHaveAttribute('data-term', String(crashedTerm));
     await expect(memberState(page, crashed)).toHaveAttribute('data-last', String(logBefore));
     await expect(logCell(page, crashed, stale)).toHaveAttribute('data-term', String(second.term));
-    const pastState = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
+    const pastState = await inPage(page, (run, member) => run.query('member', run.playhead(), member), crashed);
     expect(pastState.isUp).toBe(true);
     expect(pastState.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
     await expectMemberWorkers(page, 5); // rewinding only moves the playhead
@@ -238,8 +240,8 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
 
   await test.step('the same journal, replayed in Node, gives the same members', async () => {
     const live = await inPage(page, async (run) => {
-      await run.prove();
-      return { at: run.live(), hash: run.traceHash(), digests: await run.digests(), proof: run.state().proof };
+      await run.verifyReplay();
+      return { at: run.live(), hash: run.traceHash(), digests: await run.digests(), replayCheck: run.state().replayCheck };
     });
     const plan = await inPage(page, (run) => ({ scenario: run.scenario, journal: run.journal() }));
     expect(plan.journal.map((entry) => entry.action.type)).toEqual(
@@ -247,7 +249,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MAIN_FLOW,
     );
     expect(live.digests).toHaveLength(5);
     expect(replayInNode(plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
-    expect(live.proof).toBe('same');
+    expect(live.replayCheck).toBe('same');
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 });

@@ -9,9 +9,9 @@ export const SLOWEST = 1 / 1_000;
 
 /** Sets every run to the slowest speed, so that a lesson's playback, which takes about a second, lasts until the test skips it. */
 export async function slowDownPlayback(page: Page): Promise<void> {
-  await page.addInitScript((pace) => {
+  await page.addInitScript((speed) => {
     const slowDown = () => {
-      window.etcdscope?.run().setPace(pace);
+      window.etcdscope?.run().setSpeed(speed);
       requestAnimationFrame(slowDown);
     };
     slowDown();

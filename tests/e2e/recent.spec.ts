@@ -69,7 +69,7 @@ async function enterCommand(page: Page, name: string): Promise<void> {
 /** The values that were put under `mine` in the run on the page. */
 function commandNamesOf(page: Page): Promise<readonly string[]> {
   return inPage(page, (run) =>
-    [...run.journal().map(({ action }) => action), ...run.undone()].flatMap((action) =>
+    [...run.journal().map(({ action }) => action), ...run.pendingActions()].flatMap((action) =>
       action.type === 'call' && action.request.type === 'put' && action.request.key === 'mine' ? [action.request.value] : [],
     ),
   );

@@ -3,7 +3,6 @@
  *
  * @covers src/ui/persistence
  * @covers src/ui/app/scriptingApi.ts
- * @covers src/ui/app/scriptAliases.ts
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -504,7 +503,7 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await pause(page);
   await advanceBy(page, 4 * SECOND);
-  const store = await inPage(page, (run) => run.storeAt(1, run.live(), ''));
+  const store = await inPage(page, (run) => run.query('store', run.live(), 1, ''));
   // The count includes a deleted key, whose history is in the file.
   expect(store).toMatchObject({ revision: 8, compactRevision: 3, keyCount: 5 });
 });

@@ -102,7 +102,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
 
   await test.step('each member starts with the saved store', async () => {
     const initial = await inPage(page, async (run) => {
-      const store = await run.storeAt(2, 1, ''); // at the first microsecond
+      const store = await run.query('store', 1, 2, ''); // at the first microsecond
       return { revision: store.revision, keys: store.keys.map(({ key }) => key) };
     });
     expect(initial).toEqual({ revision: 8, keys: ['color', 'name', 'shape'] });
@@ -122,8 +122,8 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 
   await test.step('the historian replays it from its first instant', async () => {
-    await inPage(page, (run) => run.prove());
-    expect(await inPage(page, (run) => run.state().proof)).toBe('same');
+    await inPage(page, (run) => run.verifyReplay());
+    expect(await inPage(page, (run) => run.state().replayCheck)).toBe('same');
     await prompt(page).press('Escape');
     await inPage(page, (run) => run.seek(1));
     await expect(page.locator('li[data-key][data-value="ring"]')).toHaveCount(3);

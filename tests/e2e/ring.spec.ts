@@ -75,7 +75,7 @@ test('the cluster of a lesson stays a ring, also with the console open', async (
   await page.goto('./?lesson=L12');
   await expect(page.locator('[data-lesson]').first()).toBeVisible();
   // The lesson plays up to its question, which changes the stage's size and adds a wall.
-  await inPage(page, (run) => run.advanceTo(run.state().about.marks[0]?.at ?? 0));
+  await inPage(page, (run) => run.advanceTo(run.state().annotations.marks[0]?.at ?? 0));
   await expect(page.locator('[data-answer]').first()).toBeVisible();
   await ready(page);
   await inEachWindow(page, async (window, size) => {

@@ -22,8 +22,8 @@ test('a run beyond an hour opens, and the row budget refuses a file or pauses th
     await page.reload();
     await pauseWhenReady(page);
     const opened = await inPage(page, async (run) => {
-      await run.prove();
-      return [run.live(), run.state().proof];
+      await run.verifyReplay();
+      return [run.live(), run.state().replayCheck];
     });
     expect(opened).toEqual([3_601 * SECOND, 'same']);
   });
@@ -37,7 +37,7 @@ test('a run beyond an hour opens, and the row budget refuses a file or pauses th
   await test.step('a workload pauses at the budget, and its past can be shown', async () => {
     await page.evaluate(() => {
       const action = { type: 'workload', rate: 100, reads: 50, keys: 10 } as const;
-      window.etcdscope?.open({ journal: [{ at: 2_000_000, order: 0, action }], openAt: 2_500_000, maxRows: 3_000 }).setPace(10);
+      window.etcdscope?.open({ journal: [{ at: 2_000_000, order: 0, action }], openAt: 2_500_000, maxRows: 3_000 }).setSpeed(10);
     });
     const alert = page.getByRole('alert').getByText('the limit is 3,000 trace rows');
     await expect(alert).toBeVisible();

@@ -250,12 +250,12 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
 
 test('a reload continues from a checkpoint, and the history is rebuilt in the background', MAIN_FLOW, async ({ page }) => {
   await openBusyRun(page);
-  const members = await inPage(page, (run) => run.digestsAt(7_000_000));
+  const members = await inPage(page, (run) => run.query('digests', 7_000_000));
   await expectResume(page, 4);
-  await inPage(page, (run) => run.prove());
+  await inPage(page, (run) => run.verifyReplay());
   await page.waitForFunction(() => window.etcdscope?.run().state().missing === undefined);
-  expect(await inPage(page, (run) => run.state().proof)).toBe('same');
-  expect(await inPage(page, (run) => run.digestsAt(7_000_000))).toEqual(members);
+  expect(await inPage(page, (run) => run.state().replayCheck)).toBe('same');
+  expect(await inPage(page, (run) => run.query('digests', 7_000_000))).toEqual(members);
   await inPage(page, (run) => run.seek(9_600_000));
   expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
 });
@@ -314,7 +314,7 @@ test('planned actions happen exactly once across reloads, and a playing run keep
   expect(await inPage(page, (run) => run.journal().map(({ at }) => at))).toEqual(crashes.map(({ at }) => at));
 
   await inPage(page, (run) => {
-    run.setPace(1);
+    run.setSpeed(1);
     run.play();
   });
   await page.waitForFunction(() => (window.etcdscope?.run().live() ?? 0) > 7_700_000);

@@ -6,17 +6,16 @@
  *     run.frame().members.map((member) => member.role);
  */
 
-import { openPlannedRun, type RunPlan } from '../../workers/index.ts';
+import { openPlannedRun, type Run, type RunPlan } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { isComponentLoading } from '../core/lazy/lazyComponent.tsx';
 import { replaceRun } from '../session/replaceRun.ts';
-import { type ScriptedRun, withScriptAliases } from './scriptAliases.ts';
 
 export interface ScriptingApi {
   /** The current run. Reset replaces it. */
-  run(): ScriptedRun;
+  run(): Run;
   /** Replaces the current run with one built from a scenario and a journal, and plays it. */
-  open(plan: RunPlan): ScriptedRun;
+  open(plan: RunPlan): Run;
   /** Wakes the frame scheduler, which is idle while the run is paused, so that changes made by a script are drawn. */
   wake(): void;
   /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
@@ -42,11 +41,11 @@ export function createScriptingApi(app: AppServices, rendered: Promise<void>): S
     paints++;
   });
   return {
-    run: () => withScriptAliases(runs.getState().run),
+    run: () => runs.getState().run,
     open(plan) {
       const run = openPlannedRun(plan);
       replaceRun(app, { run, disposesPrevious: true });
-      return withScriptAliases(run);
+      return run;
     },
     wake: () => scheduler.wake(),
     paints: () => paints,
