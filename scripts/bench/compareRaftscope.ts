@@ -16,7 +16,7 @@ import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, type Recorder, recordDrawTimes, recordMainThreadFrames } from './drawTimes.ts';
 import { startPutWorkload } from './putWorkload.ts';
-import { CASES, type Case, type FrameStats, frameFigures, mainThreadFigures, startupFigures } from './raftscopeFigures.ts';
+import { CASES, type Case, type FrameStats, frameFigures, startupFigures } from './raftscopeFigures.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 const SECONDS = 8;
@@ -66,7 +66,7 @@ async function main(folder: string): Promise<void> {
         if (rounds.length === 0) continue;
         const stage = rounds.map((round) => round.stage);
         const mainThread = rounds.map((round) => round.mainThread);
-        figures.push(...frameFigures(each, name, stage), ...mainThreadFigures(each, name, mainThread));
+        figures.push(...frameFigures(each, name, stage), ...frameFigures(each, `${name}/main-thread`, mainThread));
       }
     }
     for (const [name, times] of await measureStartup([

@@ -1,4 +1,4 @@
-/** The cases and figures of the comparison with RaftScope. Their ids are released (tests/released/figures.test.ts). */
+/** The cases and figures of the comparison with RaftScope. */
 import type { BenchFigure } from '../../src/cli/bench/figure.ts';
 import { median } from './median.ts';
 
@@ -31,21 +31,9 @@ export interface FrameStats {
   readonly work: number;
 }
 
-/** Release 0.2.0 reported the frame figures under the second prefix, so they are reported under both. */
-const FRAME_PREFIXES = ['ui/beside', 'ui/features/compare'];
-
 /** @param rounds the measurements of one page in one case */
 export function frameFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly BenchFigure[] {
-  return FRAME_PREFIXES.flatMap((prefix) => [
-    { id: `${prefix}/${name}/${page}/frames`, value: median(rounds.map(({ frames }) => frames)), unit: '/s' },
-    { id: `${prefix}/${name}/${page}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },
-    { id: `${prefix}/${name}/${page}/work`, value: median(rounds.map(({ work }) => work)), unit: 'ms' },
-  ]);
-}
-
-/** @param rounds the main thread's own animation frames, whichever thread draws the stage */
-export function mainThreadFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly BenchFigure[] {
-  const id = `ui/beside/${name}/${page}/main-thread`;
+  const id = `ui/beside/${name}/${page}`;
   return [
     { id: `${id}/frames`, value: median(rounds.map(({ frames }) => frames)), unit: '/s' },
     { id: `${id}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },

@@ -81,7 +81,6 @@ export { HOLD_POINT } from './fold/flights.ts';
 export { type WatchResult, watchResultAt } from './fold/readResults.ts';
 export { recordedRow } from './fold/rowStore.ts';
 export {
-  countRunRows,
   createRecording,
   type Increment,
   type Recording,
@@ -95,7 +94,7 @@ export type { Change, VoterShortage } from './frame/changeTypes.ts';
 export { initialConfig } from './frame/configFrame.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
 export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
-export { isPaused, lastFaultOrElectionAt, linkDelayOf } from './frame/faultSelectors.ts';
+export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';

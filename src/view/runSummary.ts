@@ -66,7 +66,7 @@ export interface RunSummary {
 
 const SHOWN_ELSEWHERE: ReadonlySet<TimelineEvent['kind']> = new Set([
   ...(['crash', 'restart', 'shutdown', 'pause', 'resume'] as const),
-  ...(['cut', 'heal', 'wall', 'unwall'] as const),
+  ...(['cut', 'heal'] as const),
 ]);
 
 export interface SummaryOptions {

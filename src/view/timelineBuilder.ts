@@ -252,7 +252,7 @@ function eventOf(state: TimelineBuilder, action: Action, time: number): Timeline
   if (action.type === 'call') return { ...event, kind: 'call', call: action.call, fault: false, members: action.endpoints };
   const members = 'links' in action ? membersOf(action.links) : description.members;
   const is = makesThreeOrMoreGroups(state, action) ? 'split' : description.is;
-  return { ...event, action: { ...description, is }, kind: kindOf(action), fault: isHarmful(action), members };
+  return { ...event, action: { ...description, is }, kind: action.type, fault: isHarmful(action), members };
 }
 
 /** The journal records a partition into three or more groups as a plain cut, so this function recognizes it by its links. */
@@ -269,12 +269,10 @@ function makesThreeOrMoreGroups({ current, segments }: TimelineBuilder, fault: F
  * removal is described as part of the new partition, and not as a repair.
  */
 function asPartOfMove(event: TimelineEvent, previous: TimelineEvent | undefined): TimelineEvent {
-  const isMove = event.kind === 'unwall' && previous?.time === event.time && previous.action?.is === 'split';
+  const isMove =
+    event.action?.is === 'heal' &&
+    event.action.variant === 'split' &&
+    previous?.time === event.time &&
+    previous.action?.is === 'split';
   return isMove ? { ...previous, kind: event.kind, members: event.members } : event;
-}
-
-function kindOf(fault: Fault): TimelineEvent['kind'] {
-  if (fault.type === 'cut' && fault.wall !== undefined) return 'wall';
-  if (fault.type === 'heal' && fault.cause.startsWith('wall')) return 'unwall';
-  return fault.type === 'electionTimeout' ? 'timeout' : fault.type;
 }

@@ -55,7 +55,7 @@ test('by pointer; a member that is left out keeps its timer', async ({ page }) =
   await timers.nth(1).click();
   await confirmButton(page).click();
   await expectSplitVote(page, term, 3);
-  await expect(page.locator('[data-twin="events"] [data-kind="timeout"]')).toHaveText(/timeouts$/);
+  await expect(page.locator('[data-twin="events"] [data-kind="electionTimeout"]')).toHaveText(/timeouts$/);
 });
 
 test('by keyboard; a single election timeout is ignored', async ({ page }) => {

@@ -19,12 +19,10 @@ test('the ids are unique', () => {
   expect(ids).toEqual([...new Set(ids)]);
 });
 
-test('a prefix selects mutants by the present or the former name of their group', () => {
+test('a prefix selects mutants by their id', () => {
   const all = allMutants(['5', '6', '50'].map((number) => ({ number, description: '', edits: [] })));
   const select = (...prefixes: string[]) => selectMutants(all, prefixes).map(({ id }) => id);
-  expect(select('9.1/3', 'drawn/5')).toEqual(expect.arrayContaining(['caught-upstream/3a', 'drawn/5', 'drawn/50']));
-  expect(select('9.2/24')).toHaveLength(30);
-  expect(select('9.2/24')).toEqual(select('missed-upstream/24'));
-  expect(select('9')).toEqual(select('caught-upstream', 'missed-upstream'));
-  expect(() => select('9.3')).toThrow('9.3');
+  expect(select('caught-upstream/3', 'drawn/5')).toEqual(expect.arrayContaining(['caught-upstream/3a', 'drawn/5', 'drawn/50']));
+  expect(select('missed-upstream/24')).toHaveLength(30);
+  expect(() => select('drawn/7')).toThrow('drawn/7');
 });

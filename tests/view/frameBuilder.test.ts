@@ -215,7 +215,7 @@ describe('the timeline', () => {
     });
     expect(bands[0]).toMatchObject({ term: 1, leader });
     expect(bands.map((band) => band.term)).toEqual([...bands].map((band) => band.term).sort((a, b) => a - b));
-    expect(events.filter((event) => event.fault).map((event) => event.kind)).toEqual(['crash', 'wall']);
+    expect(events.filter((event) => event.fault).map((event) => event.kind)).toEqual(['crash', 'cut']);
     expect(events.filter((event) => event.kind === 'call').length).toBeGreaterThan(20);
   });
 });

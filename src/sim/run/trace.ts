@@ -277,7 +277,7 @@ function isRepeated({ kind, ref }: Row): boolean {
 }
 
 /** Whether rows of this kind only inform the view. They are outside the digest and the row budget, and end no step. */
-export function isViewRow(kind: number): boolean {
+function isViewRow(kind: number): boolean {
   return kind === ROW_KIND.phase || kind === ROW_KIND.lease;
 }
 

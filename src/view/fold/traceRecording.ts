@@ -13,7 +13,7 @@ import type {
   StoreNote,
   UnsafeSwitch,
 } from '../../sim/index.ts';
-import { freshScenario, isViewRow, rowAt } from '../../sim/index.ts';
+import { freshScenario, rowAt } from '../../sim/index.ts';
 import type { CallIndex } from '../frame/callIndex.ts';
 import { isAlarm } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
@@ -109,11 +109,6 @@ export function recordLogged(recording: Recording, increment: Increment, live: n
   recording.statuses.push(...increment.statuses);
   appendRows(recording, increment.rows);
   recording.live = live;
-}
-
-/** Number of rows, without those that only inform the view. Reads the whole trace. */
-export function countRunRows({ batches, count }: Recording): number {
-  return batches.reduce((left, { kind }) => left - kind.filter(isViewRow).length, count);
 }
 
 /** Number of rows at or before `time`; at least `first`. */

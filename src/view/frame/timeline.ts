@@ -7,8 +7,8 @@ import type { Role } from './frame.ts';
 /** An event marker on the timeline. */
 export interface TimelineEvent {
   readonly time: number;
-  /** For scripts: the action's type, except for `timeout`, and `wall` and `unwall` for a partition. `threw`: a member failed. */
-  readonly kind: Exclude<Action['type'], 'electionTimeout' | 'cancel'> | 'timeout' | 'wall' | 'unwall' | 'threw';
+  /** The action's type, or `threw` if a member failed. */
+  readonly kind: Exclude<Action['type'], 'cancel'> | 'threw';
   /** Absent for `threw`. */
   readonly action?: ActionDescription;
   /** Whether it is a fault, which is drawn in red. */

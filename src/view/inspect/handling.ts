@@ -13,12 +13,10 @@ export interface StateField {
 }
 
 export interface Handling {
-  /** The rules that decided, and the checks whose numbers matter even if they only passed. */
-  readonly uses: readonly RuleUse[];
-  readonly before: RaftState;
-  readonly after: RaftState;
   /** The consistency check of an AppendEntries, or else the main rule. */
   readonly verdict: RuleUse | undefined;
+  /** The other rules that decided, and the commit rule, whose numbers matter even if it only passed. */
+  readonly otherUses: readonly RuleUse[];
   readonly hasThrown: boolean;
   readonly deleted: IndexRange | undefined;
   readonly appended: IndexRange | undefined;
@@ -35,10 +33,8 @@ export function handlingOf(receive: EventOf<'receive'>): Handling {
   const state = stateFields(receive);
   const isImplied = ({ name }: StateField) => appended !== undefined && (name === 'lastIndex' || name === 'lastTerm');
   return {
-    uses: uses.filter(({ rule, outcome }) => outcome === 'decided' || rule === 'appendPrev' || rule === 'leaderCommit'),
-    before: receive.before,
-    after: receive.after,
     verdict,
+    otherUses: uses.filter(({ rule, outcome }) => rule !== verdict?.rule && (outcome === 'decided' || rule === 'leaderCommit')),
     hasThrown: receive.check.type === 'threw',
     deleted: uses.find((use) => use.rule === 'appendConflict')?.removed,
     appended,

@@ -38,8 +38,6 @@ export interface MessageDetails extends MessageName {
   readonly fields: readonly MessageField[];
   readonly unusedFields: readonly string[];
   readonly fate: MessageFate;
-  /** A user's fault has made it, or changed its arrival. Only users' scripts read this. */
-  readonly hasFault: boolean;
   /** When it was sent; if it was held, when it was released. */
   readonly departedAt: SimTime;
   /** The same broadcast's messages to other members. */
@@ -57,7 +55,6 @@ export function messageDetails(
   const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
   return {
     ...nameOf(sent),
-    hasFault: (sent.kind === 'message' && sent.isCopy === true) || flight.faults.some(({ at }) => at < time),
     departedAt: flight.faults.findLast(({ effect, at }) => effect === 'released' && at < time)?.at ?? sent.at,
     otherCopies: otherCopiesOf(nameOf(sent), log),
     fields,

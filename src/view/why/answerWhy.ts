@@ -5,15 +5,7 @@ import { explainCall, explainResponse } from './call.ts';
 import { chainFrom, directCause } from './causes.ts';
 import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
 import type { WhyContext, WhySource } from './clusterState.ts';
-import {
-  electionOf,
-  explainElection,
-  explainFirstTimer,
-  explainNoElection,
-  explainNoLeader,
-  explainRole,
-  explainTerm,
-} from './election.ts';
+import { electionOf, explainElection, explainNoElection, explainNoLeader, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { type DatedReason, defaultEvidence, defaultSummary, type EventRow, withNetworkEffects } from './evidence.ts';
@@ -37,7 +29,7 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
   if (finding === undefined) return undefined;
   const { question, reasons, cause, election, optionEffects = reasons.flatMap(decisionOptionEffects) } = finding;
   const summary = finding.summary?.length ? finding.summary : defaultSummary(reasons);
-  const { chain, hasMoreCauses } = cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain);
+  const chain = cause === null ? [] : chainFrom(context, cause, wholeChain);
   // A member applies every committed entry, so that step explains nothing.
   const isDirectCauseListed = cause !== null && log.get(cause)?.kind !== 'apply';
   const causes = chain.map(({ reason }) => reason).filter(({ type }, i) => (i === 0 ? isDirectCauseListed : type === 'action'));
@@ -47,7 +39,6 @@ export function answerWhy(source: WhySource, time: number, subject: WhySubject, 
     evidence: withNetworkEffects(context, finding.evidence ?? defaultEvidence(finding, causes, summary)),
     statements: reasons.map(statementOf),
     chain,
-    hasMoreCauses,
     election,
     optionEffects,
   };
@@ -70,8 +61,6 @@ function find(context: WhyContext, subject: WhySubject): PartialAnswer | undefin
       return explainTerm(context, subject.member);
     case 'election':
       return explainElection(context, subject.term, subject.other);
-    case 'firstTimer':
-      return explainFirstTimer(context);
     case 'noLeader':
       return explainNoLeader(context);
     case 'noElection':

@@ -9,7 +9,7 @@ import { clusterStateAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import { datedRow, type EventRow, rowOf } from './evidence.ts';
 import { missingQuorum, requestFaults, unreachableLeader } from './obstacles.ts';
-import type { WhyAnswer, WhyStep } from './subject.ts';
+import type { WhyStep } from './subject.ts';
 
 /** Each step may replay a part of the run, so an answer that does not list them all looks only this far for an action. */
 const MAX_STEPS_TO_ACTION = 60;
@@ -49,18 +49,17 @@ function sourceOfTerm(log: EventLog, sent: CausalEvent, receipt: CausalEvent): C
 }
 
 /** Latest first: all causes with repeated timeouts folded, or else the direct cause and the action at the root, if there is one. */
-export function chainFrom(context: WhyContext, first: EventRef, isWhole: boolean): Pick<WhyAnswer, 'chain' | 'hasMoreCauses'> {
+export function chainFrom(context: WhyContext, first: EventRef, isWhole: boolean): readonly WhyStep[] {
   const events: CausalEvent[] = [];
   for (const event of causesFrom(context, first)) if (events.push(event) === MAX_STEPS_TO_ACTION && !isWhole) break;
+  if (isWhole) return foldTimeouts(context.log, events);
   const ends = events.filter((event, i) => i === 0 || event.kind === 'action');
-  const chain = isWhole ? foldTimeouts(context.log, events) : ends.map((event) => stepOf(context.log, event));
-  const hasRepeats = events.some((event) => previousTimeout(context.log, event) !== undefined);
-  return { chain, hasMoreCauses: ends.length < events.length || hasRepeats };
+  return ends.map((event) => stepOf(context.log, event));
 }
 
 /** The fault at the root of an event's causes. */
 export function faultBehind(context: WhyContext, event: EventRef): EventRow | undefined {
-  const reason = chainFrom(context, event, false).chain.at(-1)?.reason;
+  const reason = chainFrom(context, event, false).at(-1)?.reason;
   return reason?.type === 'action' && reason.action.is !== 'call' ? datedRow(reason) : undefined;
 }
 

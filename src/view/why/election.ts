@@ -101,7 +101,7 @@ export function explainNoLeader(context: WhyContext): PartialAnswer | undefined 
   return { ...answer, question: { type: 'noLeader', member }, summary: answer.reasons.slice(1, 2), evidence };
 }
 
-export function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
+function explainFirstTimer({ source, time }: WhyContext): PartialAnswer | undefined {
   const cluster = clusterStateAt(source, time);
   const timers = expiringTimers(cluster.model.frame);
   const [first, second] = timers;

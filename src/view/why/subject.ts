@@ -15,8 +15,6 @@ export type WhySubject =
   | { readonly type: 'campaign'; readonly member: number; readonly term?: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
-  /** Why the election timer that expires first does so. */
-  | { readonly type: 'firstTimer' }
   /** Why no leader has been elected yet: the timers are running, or a candidate lacks votes. */
   | { readonly type: 'noLeader' }
   /** Why the cluster elects no leader, and what helps. It exists while the frame has an `ElectionObstacle`. */
@@ -118,8 +116,6 @@ export interface WhyAnswer {
    * start.
    */
   readonly chain: readonly WhyStep[];
-  /** The whole chain has more steps than the short one. Only users' scripts read this. */
-  readonly hasMoreCauses: boolean;
   /** The election that can be asked about next, with the members that did not win it. */
   readonly election: { readonly term: number; readonly winner: number; readonly others: readonly number[] } | undefined;
 }

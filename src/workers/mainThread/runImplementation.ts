@@ -7,7 +7,7 @@ import { memberName } from '../../base/index.ts';
 import { memberAt } from '../../console/index.ts';
 import type { InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
-import { countRunRows, isNewLine, stepLimitOf } from '../../view/index.ts';
+import { isNewLine, stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
@@ -300,7 +300,6 @@ export function openPageRun(
     subscribe: trace.publisher.subscribe,
     playhead: trace.playhead,
     live: () => recording.live,
-    rows: () => countRunRows(recording),
     recording: () => recording,
     frame: () => frameBuilder.frame,
     latestFrame: () => frameBuilder.latestFrame,

@@ -8,8 +8,6 @@ export interface RunCheckpoints {
   readonly openAt: number;
   /** Whether this is a saved run, reopened at its saved position. */
   readonly isReopened: boolean;
-  /** For scripts: the number of trace rows so far, of the kinds that release 0.2.0 had. */
-  rows(): number;
   /**
    * The whole run just before `time`. Another run can resume from it (`RunSetup.from`).
    *

@@ -124,7 +124,7 @@ export interface RunPlayback {
    */
   goToStep(direction: StepDirection): Promise<void>;
   /**
-   * The step of scripts, from the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to
+   * A step by the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to
    * the next trace row. In the past it steps through the recorded trace and also stops at user actions.
    */
   step(unit: 'decision' | 'row'): void;

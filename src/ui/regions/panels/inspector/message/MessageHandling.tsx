@@ -37,11 +37,10 @@ export function Delivery({
   const name = memberName(to);
   if (fate.type !== 'received') return <p>{texts.sent(formatClock(sentAt))}</p>;
   const { handling, replies, unsentReplies } = fate;
-  const otherUses = handling?.uses.filter(({ rule }) => rule !== handling.verdict?.rule);
   return (
     <>
       <p>{texts.sentAndReceived(formatClock(sentAt), formatMs(fate.at - sentAt))}</p>
-      {otherUses?.map((use) => (
+      {handling?.otherUses.map((use) => (
         <Rule key={use.rule} member={to} use={use} />
       ))}
       {replies.length > 0 && <Replies replies={replies} playhead={playhead} />}
