@@ -53,11 +53,7 @@ function expectSame(stdout: string, before: Program): void {
 const objectsIn = (lines: string) => lines.trimEnd().split('\n').map(readObject);
 const optionsIn = (help: string) => help.match(/--[a-z]+/g) ?? [];
 
-/** Timings and member digests differ between builds, so only their types are compared. */
+/** Timings differ between runs, so only their type is compared. */
 function withLooseFields(value: object): object {
-  return JSON.parse(JSON.stringify(value), (name, item) => {
-    if (name === 'elapsedMs') return expect.any(Number);
-    // The digests in a run file are records, and must stay the same.
-    return name === 'digests' && typeof item[0] === 'string' ? item.map(() => expect.any(String)) : item;
-  }) as object;
+  return JSON.parse(JSON.stringify(value), (name, item) => (name === 'elapsedMs' ? expect.any(Number) : item)) as object;
 }
