@@ -230,7 +230,7 @@ function violationsOf(
     'regions do not overlap': overlaps(measured.regions, 1),
     'controls do not overlap': overlaps(measured.targets, 1),
     'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells], TOLERANCE).filter(
-      (overlap) => !/^(\d+|…) and entry /.test(overlap), // a cell of a mini log contains its index
+      (overlap) => !/^(\d+|…) and entry /.test(overlap), // a cell of a mini log contains its term
     ),
     'labels do not overlap members': onDiscs(measured.discs, [...measured.texts, ...measured.cells], RING_TOLERANCE),
     'no text is clipped': measured.clipped,

@@ -40,7 +40,9 @@ const SELECTORS: Record<string, (frame: Frame) => unknown> = {
   log: (frame) => [logGrid(frame, { columns: 4, last: undefined }), followedRange(frame, 3)],
   data: (frame) => dataTable(frame, 3, 'x'),
   stage: (frame) => [
-    frame.members.map((member) => memberView(frame, member, { key: 'x', miniCells: 4, shaded: false, roleText: String })),
+    frame.members.map((member) =>
+      memberView(frame, member, { key: 'x', miniColumns: { count: 4, pitch: 25, width: 100 }, shaded: false, roleText: String }),
+    ),
     frame.islands.map((island) => islandAbility(frame, island)),
     pageSentences(frame, ['call', 'refusal', 'repair']),
   ],

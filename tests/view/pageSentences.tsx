@@ -104,9 +104,7 @@ export function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeo
 function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messages: Messages }) {
   const key = followedKey(frame) ?? '';
   const roleText = (role: Parameters<typeof roleLabel>[0]) => roleLabel(role, messages.stage);
-  const members = frame.members
-    .filter(isPresent)
-    .map((member) => memberView(frame, member, { key, miniCells: 0, shaded: false, roleText }));
+  const members = frame.members.filter(isPresent).map((member) => memberView(frame, member, { key, shaded: false, roleText }));
   return (
     <>
       <MessagesProvider messages={messages}>

@@ -62,7 +62,7 @@ export const legend = {
     ),
     miniLog: row(
       'End of the log',
-      'The indexes of the latest entries, filled as in the Raft log. The bar follows the member’s commit index.',
+      'The latest entries, as in the Raft log: term inside, index above. Where space is short, “#9” says that the member’s last index is 9. The bar follows its commit index.',
     ),
   },
   marks: {

@@ -16,6 +16,8 @@ export interface MiniCell {
 
 export interface MiniLogData {
   readonly cells: readonly MiniCell[];
+  /** Of the member's last entry; 0 if it has none. */
+  readonly lastIndex: number;
   /** Undefined while the member is down. */
   readonly commitIndex: number | undefined;
   /** The number of cells before the commit bar; undefined if the commit index is not among them. */
@@ -32,12 +34,12 @@ export function miniLogOf(frame: Frame, member: MemberFrame, count: number): Min
   const cells = Array.from({ length: count }, (_, at) => cellAt(frame, member, first + at));
   if (last > 0 && last < first) {
     const omitted: MiniCell = { index: last - 1, term: 0, fill: 'omitted', isDoomed: false };
-    cells.splice(0, 2, omitted, cellAt(frame, member, last));
+    cells.splice(0, 2, ...[omitted, cellAt(frame, member, last)].slice(-count));
   }
   const commitIndex = member.health === 'up' ? member.commitIndex : undefined;
   const at = cells.findIndex(({ index }) => index === commitIndex);
   const isBeforeFirst = commitIndex === first - 1 && cells[0]?.index === first;
-  return { cells, commitIndex, committedCells: at >= 0 || isBeforeFirst ? at + 1 : undefined };
+  return { cells, lastIndex: last, commitIndex, committedCells: at >= 0 || isBeforeFirst ? at + 1 : undefined };
 }
 
 /** The member's entry at an index, with its state as far as the member itself knows. */

@@ -17,7 +17,7 @@ import phoneBars from '../../regions/phone/PhoneBars.module.css';
 import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
 import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
 import { crownBand } from '../../regions/stage/geometry/memberBounds.ts';
-import { baseRadiusOf, fitRing, fitsMiniLogs } from '../../regions/stage/geometry/ring.ts';
+import { baseRadiusOf, chooseMiniLog, fitRing } from '../../regions/stage/geometry/ring.ts';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/links/LinkLine.tsx';
 import link from '../../regions/stage/links/PeerLink.module.css';
 import { LeaderMark, Name } from '../../regions/stage/members/LeaderMarkAndName.tsx';
@@ -102,7 +102,7 @@ function draw(root: HTMLElement): void {
   // The positions do not depend on the font.
   const base = baseRadiusOf(tokens);
   const pageScale = tokens.scale();
-  const layout = fitRing(ordinals, box, base, { pageScale, hasMiniLogs: fitsMiniLogs(ordinals, box, base, pageScale) });
+  const layout = fitRing(ordinals, box, base, { pageScale, miniLog: chooseMiniLog(ordinals, box, base, pageScale) });
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 

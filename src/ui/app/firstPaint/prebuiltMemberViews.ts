@@ -14,5 +14,5 @@ function viewsOf(time: number): readonly MemberView[] {
   record(recording, PREBUILT_BATCH, PREBUILT_BATCH.now);
   const frameBuilder = createFrameBuilder(recording);
   const frame: Frame = time === 0 ? frameBuilder.frame : project(frameBuilder, time);
-  return frame.members.map((member) => memberView(frame, member, { key: '', miniCells: 0, shaded: false, roleText: () => '' }));
+  return frame.members.map((member) => memberView(frame, member, { key: '', shaded: false, roleText: () => '' }));
 }

@@ -194,11 +194,10 @@ export const MEMBER_SAMPLES = {
   pendingValue: <ValueSample isOld={false} />,
   miniLog: (
     <Drawing>
-      <g className={memberStyles.member} transform="translate(0 -12)">
+      <g className={memberStyles.member} transform="translate(0 -19)">
         <MiniLog
-          log={{ cells: MINI_CELLS, commitIndex: 7, committedCells: 1 }}
-          sizes={{ ...LAYOUT, hasMiniLog: true }}
-          width={72}
+          log={{ cells: MINI_CELLS, columns: { count: 3, pitch: 22, width: 63 }, lastIndex: 9, commitIndex: 7, committedCells: 1 }}
+          sizes={{ ...LAYOUT, miniLog: 'indexRow' }}
         />
       </g>
     </Drawing>

@@ -15,7 +15,7 @@ import { useClientViews } from './clients/useClientViews.ts';
 import { useListFont, useWantsList } from './clients/useListedClients.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box } from './geometry/primitives.ts';
-import { baseRadiusOf, fitsMiniLogs } from './geometry/ring.ts';
+import { baseRadiusOf, chooseMiniLog } from './geometry/ring.ts';
 import { useLayoutTransition } from './geometry/useLayoutTransition.ts';
 import { networkFactsOf, planStage, type RingRequest, type StagePlan } from './plan/planStage.ts';
 
@@ -64,7 +64,7 @@ function withListBelow(request: RingRequest, listHeight: number): RingRequest {
   return listHeight === 0 || request.box.height - listHeight < MIN_HEIGHT_ABOVE_LIST ? request : { ...request, listHeight };
 }
 
-function useRingRequest(box: Box, { hasMiniLogs: wantsMiniLogs, hasRevisions, hasRolesOnly }: StageOptions): RingRequest {
+function useRingRequest(box: Box, { hasMiniLogs, hasRevisions, hasRolesOnly }: StageOptions): RingRequest {
   const { tokens } = useApp();
   const partitionsBeforeMoves = useStageTool((tool) => tool.partitionsBeforeMoves);
   const { seats: ordinals, side } = useFrame(
@@ -84,15 +84,15 @@ function useRingRequest(box: Box, { hasMiniLogs: wantsMiniLogs, hasRevisions, ha
   const wantsList = useWantsList(hasRevisions);
   const clients = useRunState(({ annotations }) => annotations.clients?.length ?? 0);
   // A list that the run always has leaves the members too little room.
-  const hasMiniLogs = useMemo(
-    () => wantsMiniLogs && !wantsList && fitsMiniLogs(ordinals, box, base, pageScale),
-    [wantsMiniLogs, wantsList, ordinals, box, base, pageScale],
+  const miniLog = useMemo(
+    () => (hasMiniLogs && !wantsList ? chooseMiniLog(ordinals, box, base, pageScale) : undefined),
+    [hasMiniLogs, wantsList, ordinals, box, base, pageScale],
   );
   return useMemo(() => {
     const hasRoomForClients = (layout: StageLayout) => namedClientsAtStops(run).every((members) => hasRoomAt(members, layout));
     const mayEnlarge = isEnlarged ? hasRoomForClients : undefined;
     const listWidth = wantsList && box.width > 1.5 * box.height ? sideWidth(box, font) : 0;
-    const ring = { ordinals, side, box, base, pageScale, hasMiniLogs, hasRevisions, hasRolesOnly, mayEnlarge };
+    const ring = { ordinals, side, box, base, pageScale, miniLog, hasRevisions, hasRolesOnly, mayEnlarge };
     const request = { ...ring, charWidth: font.charWidth, hasValues, down, listWidth, listHeight: 0 };
     return wantsList && listWidth === 0 ? withListBelow(request, listHeight(box.height, clients, font)) : request;
   }, [
@@ -102,7 +102,7 @@ function useRingRequest(box: Box, { hasMiniLogs: wantsMiniLogs, hasRevisions, ha
     base,
     pageScale,
     font,
-    hasMiniLogs,
+    miniLog,
     hasRevisions,
     hasRolesOnly,
     hasValues,

@@ -22,7 +22,7 @@ export function problemsOf(cards: readonly ClientCard[], layout: StageLayout, wa
   return cards.flatMap((card) => {
     const owner = members.find(({ ordinal }) => ordinal === card.view.member);
     const lines = (card.line ?? []).slice(1).map((to, i) => ({ from: card.line?.[i] ?? to, to }));
-    const values = members.flatMap((place) => ((layout.hasValues || layout.hasMiniLog) && valueRect(layout, place)) || []);
+    const values = members.flatMap((place) => ((layout.hasValues || layout.miniLog) && valueRect(layout, place)) || []);
     // A line may begin at the edge of its own member's value, or of its mini log if no value is drawn.
     const reserved = owner && valueRect(layout, owner);
     const own = reserved && (layout.hasValues ? reserved : { ...reserved, height: miniLogHeight(layout) });

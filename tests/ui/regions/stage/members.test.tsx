@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { act } from 'react';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { prefixEnd } from '../../../../src/base/index.ts';
 import type { ApiRequest } from '../../../../src/engine/server/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
@@ -13,9 +13,13 @@ import { type Action, freshScenario, MILLISECOND, SECOND } from '../../../../src
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { textWidth } from '../../../../src/ui/core/format/textWidth.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { DrawnContext } from '../../../../src/ui/core/views/drawnContext.ts';
+import { DEFAULT_DRAWN, type Drawn, drawnOf } from '../../../../src/ui/core/views/drawnParts.ts';
 import { WatchAndLeaseCards } from '../../../../src/ui/regions/stage/clients/ClientList.tsx';
 import { layoutStage, type StageLayout } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import type { MiniLogForm } from '../../../../src/ui/regions/stage/geometry/layoutTypes.ts';
 import { MIN_TERM_RADIUS, memberSizes } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import { miniLogColumns } from '../../../../src/ui/regions/stage/geometry/miniLogColumns.ts';
 import { MemberLayer } from '../../../../src/ui/regions/stage/members/MemberLayer.tsx';
 import { useMenus } from '../../../../src/ui/regions/stage/menus/useMenus.ts';
 import { StageA11y } from '../../../../src/ui/regions/stage/StageA11y.tsx';
@@ -51,14 +55,16 @@ function Members({ layout }: { readonly layout: StageLayout }) {
   return <MemberLayer className={undefined} plan={planAround(layout)} menus={useMenus(layout)} hasRevisions={false} />;
 }
 
-function draw(run: Run, layout: StageLayout): readonly Element[] {
+function draw(run: Run, layout: StageLayout, drawn = DEFAULT_DRAWN): readonly Element[] {
   const page = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const root = createTestRoot(page);
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   act(() =>
     root.render(
       <AppProvider app={app}>
-        <Members layout={layout} />
+        <DrawnContext value={drawn}>
+          <Members layout={layout} />
+        </DrawnContext>
       </AppProvider>,
     ),
   );
@@ -118,11 +124,51 @@ it('has a value below each running member only once some member has the key, and
   expect(valuesAt(2_500)).toEqual(['k=v', 'k=v', 'k is missing']);
 });
 
-it('draws mini logs only on request', () => {
-  const run = open(3, [], 2_000);
-  const cells = (hasMiniLogs: boolean) =>
-    draw(run, layoutStage(3, { width: 900, height: 600 }, 56, 1, { hasMiniLogs }))[0]?.querySelectorAll('[data-fill]').length;
-  expect([cells(false), cells(true)]).toEqual([0, 4]);
+describe('a mini log', () => {
+  const puts = (from: number, member: number): Steps =>
+    [0, 1, 2, 3, 4].map((i) => [from + 100 * i, put(from + i, member, 'k', 'v')]);
+  const PUTS_AND_CRASH = [...puts(1_400, 1), ...CRASH];
+  const layoutWith = (miniLog?: MiniLogForm) => layoutStage(3, { width: 900, height: 600 }, 56, 1, { miniLog });
+  const textsOf = (member: Element, selector: string) =>
+    [...member.querySelectorAll(selector)].map(({ textContent }) => textContent || '_').join(' ');
+  /** The indexes and the cells of n1, which has crashed, and of n2, which leads the next term. */
+  const logsOf = (run: Run, form: MiniLogForm, drawn?: Drawn) =>
+    draw(run, layoutWith(form), drawn)
+      .slice(0, 2)
+      .map((member) => `${textsOf(member, '[data-indexes] text, text[data-indexes]')}: ${textsOf(member, '[data-fill]')}`);
+
+  it('is drawn only on request', () => {
+    expect(draw(open(3, [], 2_000), layoutWith())[0]?.querySelector('[data-mini-log]')).toBeNull();
+  });
+
+  it('has terms in its cells, and indexes above them or the last one beside them', () => {
+    const run = open(3, PUTS_AND_CRASH, 4_000);
+    expect(logsOf(run, 'indexRow')).toEqual(['4 5 6 7: 1 1 1 _', '4 5 6 7: 1 1 1 2']);
+    expect(logsOf(run, 'lastIndex')).toEqual(['#6: 1 1 1 _', '#7: 1 1 1 2']);
+  });
+
+  it('gives the index of the last entry of a member that is far behind', () => {
+    const run = open(3, [...PUTS_AND_CRASH, ...puts(4_000, 2)], 5_000);
+    expect(logsOf(run, 'indexRow')).toEqual(['_ 6 11 12: … 1 _ _', '9 10 11 12: 2 2 2 2']);
+    expect(logsOf(run, 'lastIndex')).toEqual(['#6: … 1 _ _', '#12: 2 2 2 2']);
+  });
+
+  it('has no numbers in its cells until a lesson has introduced terms', () => {
+    expect(logsOf(open(3, PUTS_AND_CRASH, 4_000), 'indexRow', drawnOf(['log']))[1]).toBe('4 5 6 7: _ _ _ _');
+  });
+
+  it('has fewer cells for long indexes and terms', () => {
+    const counts = (form: MiniLogForm, term: number) =>
+      [99, 999, 99_999].map((index) => miniLogColumns(layoutWith(form), index, term).count);
+    expect([counts('indexRow', 1), counts('indexRow', 100)]).toEqual([
+      [4, 3, 2],
+      [3, 3, 2],
+    ]);
+    expect([counts('lastIndex', 1), counts('lastIndex', 100)]).toEqual([
+      [4, 4, 4],
+      [2, 2, 2],
+    ]);
+  });
 });
 
 it('counts a candidate’s own vote once it is on disk', () => {

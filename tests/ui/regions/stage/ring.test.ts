@@ -21,7 +21,7 @@ import {
   type Rect,
   rectsOverlap,
 } from '../../../../src/ui/regions/stage/geometry/primitives.ts';
-import { fitsMiniLogs } from '../../../../src/ui/regions/stage/geometry/ring.ts';
+import { chooseMiniLog } from '../../../../src/ui/regions/stage/geometry/ring.ts';
 import { crossedLinks } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
 import { islandArea } from '../../../../src/ui/regions/stage/plan/islandLayout.ts';
 import { placePartition } from '../../../../src/ui/regions/stage/plan/placePartition.ts';
@@ -53,9 +53,9 @@ const PARTITION_STAGES: readonly Stage[] = [
   [390, 450, 42],
 ];
 
-const hasLogsOn = (count: number, [width, height, base]: Stage) => fitsMiniLogs(upTo(count), { width, height }, base);
+const miniLogOn = (count: number, [width, height, base]: Stage) => chooseMiniLog(upTo(count), { width, height }, base);
 const layoutOn = (count: number, stage: Stage) =>
-  layoutStage(count, { width: stage[0], height: stage[1] }, stage[2], 1, { hasMiniLogs: hasLogsOn(count, stage) });
+  layoutStage(count, { width: stage[0], height: stage[1] }, stage[2], 1, { miniLog: miniLogOn(count, stage) });
 
 function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
   return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
@@ -142,19 +142,21 @@ describe('the ring', { tags: 'long' }, () => {
   });
 
   test.each([1, 2, 3, 4, 5])('of %i members has mini logs from 1366×657 upwards, also beside a wall or the Store', (count) => {
-    for (let height = 461; height < 800; height += 13) expect(hasLogsOn(count, [683, height, 56]), `at ${height} px`).toBe(true);
+    for (let height = 461; height < 800; height += 13) expect(miniLogOn(count, [683, height, 56]), `at ${height} px`).toBeDefined();
     const request = { ordinals: upTo(count), box: { width: 683, height: 461 }, base: 56, charWidth: 1 };
+    const miniLog = miniLogOn(count, [683, 461, 56]);
     for (const side of upTo(count).map((size) => upTo(size - 1)))
       for (const hasRevisions of [false, true]) {
-        const layout = chooseLayout({ ...request, side, hasRevisions, hasMiniLogs: true });
+        const layout = chooseLayout({ ...request, side, hasRevisions, miniLog });
         const plain = chooseLayout({ ...request, side, hasRevisions });
-        expect([layout.hasMiniLog, layout.radius >= (5 / 6) * plain.radius], `${side}`).toEqual([true, true]);
+        expect([layout.miniLog, layout.radius >= (5 / 6) * plain.radius], `${side}`).toEqual([miniLog, true]);
       }
   });
 
-  test('loses its mini logs, then the second line of its roles, and then its values', () => {
-    expect(layoutOn(5, [678, 500, 70])).toMatchObject({ hasMiniLog: true, fontSize: 16 });
-    expect(layoutOn(5, [640, 370, 56])).toMatchObject({ hasMiniLog: false, detail: 'value' });
+  test('loses its rows of indexes, its mini logs, the second line of its roles, and then its values', () => {
+    expect(layoutOn(3, [678, 500, 70])).toMatchObject({ miniLog: 'indexRow', fontSize: 17.5 });
+    expect(layoutOn(5, [678, 500, 70])).toMatchObject({ miniLog: 'lastIndex', fontSize: 16 });
+    expect(layoutOn(5, [640, 370, 56])).toMatchObject({ miniLog: undefined, detail: 'value' });
     const crowded = layoutOn(9, [704, 568, 70]);
     expect([crowded.detail, hasTermInside(crowded), crowded.fontSize]).toEqual(['tight', true, 16]);
     expect(layoutOn(9, [390, 320, 42]).detail, 'a phone has the values of nine').toBe('tiny');

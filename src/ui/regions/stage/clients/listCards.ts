@@ -131,7 +131,7 @@ export function listCards(
     const lineX = middle + side * (reach + rank * LINE_SPACING);
     const end = { x: middle + (side * width) / 2, y: card.y + (lineHeight(font) + PADDING) / 2 };
     const line = [{ x: x + side * radius, y }, { x: lineX, y }, { x: lineX, y: end.y }, end];
-    const value = layout.hasValues || layout.hasMiniLog ? valueRect(layout, owner) : undefined;
+    const value = layout.hasValues || layout.miniLog ? valueRect(layout, owner) : undefined;
     const isOutside = side * (lineX - x) > Math.max(outer, (value?.width ?? 0) / 2);
     return isOutside && segmentsOf(line).every((segment) => isLineClear(segment, owner, { layout, walls: endless, labels }))
       ? { ...card, line }

@@ -15,6 +15,9 @@ export interface MemberPosition {
  */
 export type LabelDetail = 'value' | 'narrow' | 'tight' | 'tiny' | 'wideRole' | 'role' | 'none';
 
+/** `indexRow` has an index above each cell. `lastIndex` has only that of the member's last entry, beside the cells. */
+export type MiniLogForm = 'indexRow' | 'lastIndex';
+
 /** Sizes shared by all members. Lengths are px. */
 export interface MemberSizes {
   /** Radius of every member's disc or ring. */
@@ -26,8 +29,8 @@ export interface MemberSizes {
   /** A member has no timer ring. */
   readonly small: boolean;
   readonly detail: LabelDetail;
-  /** The end of its log stands between a member and its value. */
-  readonly hasMiniLog: boolean;
+  /** The end of its log, which stands between a member and its value; undefined if it has none. */
+  readonly miniLog: MiniLogForm | undefined;
   /** Of values, cards and the labels of links and walls. */
   readonly fontSize: number;
   /** Of roles, and of cards that are short of room. */

@@ -1,5 +1,5 @@
 /** Sizes and bounding boxes, in px, of a member's disc, crown, role and value. */
-import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
+import type { LabelDetail, MemberSizes, MiniLogForm, RingLayout } from './layoutTypes.ts';
 import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Radii at scale 1 below which a member has its term above it instead of inside it, and is `small`. */
@@ -10,21 +10,20 @@ export function memberSizes(
   radius: number,
   { scale, minFontSize }: Pick<MemberSizes, 'scale' | 'minFontSize'>,
   detail: LabelDetail,
-  wantsMiniLog = false,
+  miniLog?: MiniLogForm,
 ): MemberSizes {
   const small = radius < MIN_TIMER_RADIUS * scale;
   const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
   const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
   const fontSize = detail === 'value' ? Math.max(minFontSize, 14 * scale) : minFontSize;
   const smallFontSize = Math.max(minFontSize, 0.85 * fontSize);
-  const hasMiniLog = wantsMiniLog && WIDTHS[detail][1] > 0;
   return {
     radius,
     outer,
     gap: outer + (small ? 3 : 6),
     small,
     detail,
-    hasMiniLog,
+    miniLog: WIDTHS[detail][1] > 0 ? miniLog : undefined,
     fontSize,
     smallFontSize,
     minFontSize,
@@ -92,23 +91,24 @@ export function valueHeight({ fontSize }: MemberSizes): number {
 
 /** Around the cells of a mini log, px. */
 export const MINI_LOG_PADDING = 4;
-const MAX_MINI_CELLS = 4;
 
 /** Of a mini log, and the least of the term inside a member. */
 export function noteFontSize({ scale, minFontSize }: MemberSizes): number {
   return Math.max(minFontSize, Math.round(12 * scale));
 }
 
-/** With the padding above it; 0 without a mini log. */
-export function miniLogHeight(sizes: MemberSizes): number {
-  return sizes.hasMiniLog ? Math.round(1.4 * noteFontSize(sizes)) + MINI_LOG_PADDING + 1 : 0;
+export function miniCellHeight(sizes: MemberSizes): number {
+  return Math.round(1.4 * noteFontSize(sizes));
 }
 
-/** The number of cells that have room for indexes up to this one. Two are needed for "…" and an entry. */
-export function miniCellCount(sizes: MemberSizes, lastIndex: number): number {
-  // A monospaced digit has 0.6 em, and a cell needs 8 px for its borders and its gap.
-  const pitch = String(lastIndex).length * 0.6 * noteFontSize(sizes) + 8;
-  return Math.max(2, Math.min(MAX_MINI_CELLS, Math.floor((minValueWidth(sizes) - 2 * MINI_LOG_PADDING) / pitch)));
+/** Of the indexes above a mini log's cells; 0 without that row. */
+export function indexRowHeight(sizes: MemberSizes): number {
+  return sizes.miniLog === 'indexRow' ? noteFontSize(sizes) + 1 : 0;
+}
+
+/** With the padding above it; 0 without a mini log. */
+export function miniLogHeight(sizes: MemberSizes): number {
+  return sizes.miniLog ? MINI_LOG_PADDING + indexRowHeight(sizes) + miniCellHeight(sizes) + 1 : 0;
 }
 
 /** The place of a member's mini log and value; undefined if there is no room for one. */
@@ -120,7 +120,7 @@ export function valueRect(sizes: MemberSizes, { x, y }: Point): Rect | undefined
 
 /** The width of the box below a member, unless its value needs more. */
 export function minValueWidth(sizes: MemberSizes): number {
-  const share = sizes.hasMiniLog ? 0.86 : 0.62;
+  const share = sizes.miniLog ? 0.86 : 0.62;
   return share * Math.round(WIDTHS[sizes.detail][1] * sizes.fontSize);
 }
 
@@ -156,7 +156,7 @@ export function reachOf(sizes: MemberSizes): number {
 
 /** The places of a member's role, which is always reserved, and of its value, unless none is drawn. */
 export function labelRects(sizes: MemberSizes & Pick<RingLayout, 'hasValues'>, place: Point): readonly Rect[] {
-  const value = sizes.hasValues === false && !sizes.hasMiniLog ? undefined : valueRect(sizes, place);
+  const value = sizes.hasValues === false && !sizes.miniLog ? undefined : valueRect(sizes, place);
   return [roleRect(sizes, place), value ?? []].flat();
 }
 

@@ -6,7 +6,7 @@
 import { clamp } from '../../../../base/index.ts';
 import type { Tokens } from '../../../core/theme/cssTokens.ts';
 import { EDGE } from './labelPlacer.ts';
-import type { LabelDetail, MemberSizes, RingLayout } from './layoutTypes.ts';
+import type { LabelDetail, MemberSizes, MiniLogForm, RingLayout } from './layoutTypes.ts';
 import {
   coversMember,
   crownAndTextRect,
@@ -106,8 +106,8 @@ export function baseRadiusOf(tokens: Tokens): number {
 export interface RingOptions {
   /** Multiplies the base radius and every size that follows from it. */
   readonly pageScale?: number;
-  /** Members have a mini log wherever they have a value. Ask `fitsMiniLogs` first. */
-  readonly hasMiniLogs?: boolean;
+  /** Members have a mini log of this form wherever they have a value. Take it from `chooseMiniLog`. */
+  readonly miniLog?: MiniLogForm | undefined;
   /** Every member needs room for its revision. */
   readonly hasRevisions?: boolean;
   /** Members need room only for their roles and terms. */
@@ -120,7 +120,7 @@ export interface RingOptions {
 
 /** See `layoutStage`. */
 export function fitRing(ordinals: readonly number[], box: Box, base: number, options: RingOptions = {}): RingLayout {
-  const { hasMiniLogs, hasRevisions, hasClientList, apart, pageScale = 1 } = options;
+  const { miniLog, hasRevisions, hasClientList, apart, pageScale = 1 } = options;
   const scale = pageScale * Math.max(1, base / DESKTOP_BASE);
   const minFontSize = Math.round(pageScale * MIN_FONT_SIZES[base > DESKTOP_BASE ? 'larger' : 'desktop']);
   const type = { scale, minFontSize };
@@ -138,7 +138,7 @@ export function fitRing(ordinals: readonly number[], box: Box, base: number, opt
   for (const [detail, largest, smallest, hasCardRoom = false] of steps) {
     const from = Math.min(preferred, largest * scale);
     for (const radius of descending(from, Math.min(from, Math.max(least, smallest * scale)), 3 * scale)) {
-      const ring = ringsOf(memberSizes(radius, type, detail, hasMiniLogs), hasCardRoom && !hasClientList).find(isGood);
+      const ring = ringsOf(memberSizes(radius, type, detail, miniLog), hasCardRoom && !hasClientList).find(isGood);
       if (ring !== undefined) return ring;
     }
   }
@@ -156,12 +156,19 @@ function stepsFor({ hasRevisions, hasRolesOnly }: RingOptions): readonly Step[] 
 
 /** Members keep at least this share of their radius when they get mini logs. */
 const MIN_SHARE_WITH_MINI_LOGS = 5 / 6;
+/** And at least this share of what is left, when those get a row of indexes. */
+const MIN_SHARE_WITH_INDEX_ROWS = 0.9;
 
-/** It looks at the plain ring, so that no wall, card or view switches the mini logs on or off. */
-export function fitsMiniLogs(ordinals: readonly number[], box: Box, base: number, pageScale = 1): boolean {
-  const plain = fitRing(ordinals, box, base, { pageScale });
-  const ring = fitRing(ordinals, box, base, { pageScale, hasMiniLogs: true });
-  return ring.hasMiniLog && !hasOneRoleLine(ring) && hasTermInside(ring) && ring.radius >= MIN_SHARE_WITH_MINI_LOGS * plain.radius;
+/** The fullest form that fits, if any. It looks at the plain ring, so that no wall, card or view changes the mini logs. */
+export function chooseMiniLog(ordinals: readonly number[], box: Box, base: number, pageScale = 1): MiniLogForm | undefined {
+  const ringWith = (miniLog?: MiniLogForm) => fitRing(ordinals, box, base, { pageScale, miniLog });
+  const minRadius = MIN_SHARE_WITH_MINI_LOGS * ringWith().radius;
+  const fits = (ring: RingLayout) =>
+    ring.miniLog !== undefined && !hasOneRoleLine(ring) && hasTermInside(ring) && ring.radius >= minRadius;
+  const low = ringWith('lastIndex');
+  if (!fits(low)) return undefined;
+  const high = ringWith('indexRow');
+  return fits(high) && high.radius >= MIN_SHARE_WITH_INDEX_ROWS * low.radius ? 'indexRow' : 'lastIndex';
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };
@@ -217,16 +224,16 @@ function placeOnEllipse(
   }));
 }
 
-/** Whether every role and value lies in the box, and clear of the next member. */
+/** Whether every role and value lies in the box, and clear of the other members. */
 function labelsAreClear(ring: RingLayout): boolean {
   const { members, box, glyph } = ring;
-  return members.every((place, i) => {
-    const others = [members.at(i - 1), members[(i + 1) % members.length]].filter((other) => other !== place);
+  return members.every((place) => {
+    const others = members.filter((other) => other !== place);
     return labelRects(ring, place).every((label) => {
       // A link between two members that are one above the other must stay visible.
       const spaced = { ...label, y: label.y - glyph / 4, height: label.height + glyph / 2 };
       const isInBox = label.x >= 0 && label.y >= 0 && label.y + label.height <= box.height;
-      return isInBox && !others.some((other) => other !== undefined && coversMember(ring, other, spaced));
+      return isInBox && !others.some((other) => coversMember(ring, other, spaced));
     });
   });
 }

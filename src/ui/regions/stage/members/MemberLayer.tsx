@@ -7,7 +7,8 @@ import { useShownKey } from '../../../core/followedKey.ts';
 import { useFrame, useRunState, useSelection, useSites } from '../../../core/hooks.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isPlaced, positionOf } from '../geometry/layout.ts';
-import { hasOneRoleLine, hasTermInside, miniCellCount } from '../geometry/memberBounds.ts';
+import { hasOneRoleLine, hasTermInside } from '../geometry/memberBounds.ts';
+import { miniLogColumns } from '../geometry/miniLogColumns.ts';
 import type { Menus } from '../menus/useMenus.ts';
 import type { StagePlan } from '../plan/planStage.ts';
 import { drawnMember, drawnRoleLabel } from './drawnMember.ts';
@@ -30,12 +31,13 @@ export function MemberLayer({ className, plan: { layout, walls, partition }, men
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
   const views = useFrame((frame) => {
-    const miniCells = layout.hasMiniLog ? miniCellCount(layout, newestIndex(frame)) : 0;
+    const newestTerm = Math.max(...frame.members.map(({ term }) => term));
+    const miniColumns = layout.miniLog && miniLogColumns(layout, newestIndex(frame), newestTerm);
     return frame.members.filter(isPresent).map((member) =>
       drawnMember(
         memberView(frame, member, {
           key: followedKey,
-          miniCells,
+          miniColumns,
           hasRevisions,
           hidesNotes: !drawn.notes,
           shaded: partition.shadedMembers.has(member.ordinal),

@@ -44,7 +44,7 @@ export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
       {view.miniLog && (
         <g transform={`translate(0 ${round(rim)})`}>
           <rect className={styles.card} x={round(-width / 2)} width={round(width)} height={height} rx={5} />
-          <MiniLog log={view.miniLog} sizes={layout} width={minValueWidth(layout)} />
+          <MiniLog log={view.miniLog} sizes={layout} />
         </g>
       )}
       {value && <ValueBox value={value} layout={layout} top={rim + logHeight} isMarked={marks.length > 0} />}
@@ -79,7 +79,7 @@ export function ValueBox({ value: { parts, isOld, width, room }, layout, top, is
   return (
     <g className={styles.value} data-member-value data-mentioned={isMarked || undefined} data-old={isOld}>
       {isMarked && <MarkOutline x={-width / 2} y={top} width={width} height={height} rx={5} />}
-      {(isOld || !layout.hasMiniLog) && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />}
+      {(isOld || !layout.miniLog) && <rect x={round(-width / 2)} y={round(top)} width={round(width)} height={height} rx={5} />}
       <FittedText text={parts.join('')} translate="no" y={y} maxWidth={room} layout={layout}>
         {parts[0]}
         <tspan className={styles.current}>{parts[1]}</tspan>

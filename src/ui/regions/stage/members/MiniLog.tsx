@@ -1,39 +1,40 @@
-/** The end of a member's log: a few cells with their indexes, filled as in the Raft log, and the commit bar. */
+/** The end of a member's log: a few cells with their terms, filled as in the Raft log, their indexes, and the commit bar. */
 import type { CSSProperties } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import type { MiniCell, MiniLogData } from '../../../../view/index.ts';
+import type { MiniCell } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useAnimatesChanges, useIsChangeAnimated } from '../../../core/useAnimatesChanges.ts';
+import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import type { MemberSizes } from '../geometry/layoutTypes.ts';
-import { MINI_LOG_PADDING, miniLogHeight, noteFontSize } from '../geometry/memberBounds.ts';
+import { indexRowHeight, MINI_LOG_PADDING, miniCellHeight, noteFontSize } from '../geometry/memberBounds.ts';
+import { MINI_CELL_GAP as GAP, lastIndexText } from '../geometry/miniLogColumns.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './MiniLog.module.css';
-
-/** Between two cells, px. */
-const GAP = 3;
+import type { MiniLogView } from './memberView.ts';
 
 interface MiniLogProps {
-  readonly log: MiniLogData;
+  readonly log: MiniLogView;
   readonly sizes: MemberSizes;
-  /** With its padding, px. The origin is the middle of its upper edge. */
-  readonly width: number;
 }
 
-export function MiniLog({ log: { cells, commitIndex, committedCells }, sizes, width }: MiniLogProps) {
+/** The origin is the middle of its upper edge. */
+export function MiniLog({ log, sizes }: MiniLogProps) {
+  const { cells, columns, commitIndex, committedCells } = log;
   const highlighted = useHighlight();
   const animates = useAnimatesChanges();
-  const pitch = round((width - 2 * MINI_LOG_PADDING + GAP - 2) / cells.length);
-  const height = miniLogHeight(sizes) - MINI_LOG_PADDING - 1;
+  const pitch = round(columns.pitch);
+  const height = miniCellHeight(sizes);
   return (
     <g
-      transform={`translate(${round(MINI_LOG_PADDING + 1 - width / 2)} ${MINI_LOG_PADDING})`}
+      transform={`translate(${round(-columns.width / 2)} ${MINI_LOG_PADDING + indexRowHeight(sizes)})`}
       className={styles.log}
       fontSize={noteFontSize(sizes)}
-      data-mini-log
+      data-mini-log={sizes.miniLog}
       data-is-down={commitIndex === undefined || undefined}
     >
+      {sizes.miniLog === 'indexRow' ? <IndexRow log={log} /> : <LastIndex log={log} sizes={sizes} />}
       {cells.map((cell, i) => (
         <Cell
           // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
@@ -49,6 +50,34 @@ export function MiniLog({ log: { cells, commitIndex, committedCells }, sizes, wi
         <CommitBar commitIndex={commitIndex} x={committedCells * pitch - GAP} pitch={pitch} height={height} animates={animates} />
       )}
     </g>
+  );
+}
+
+function IndexRow({ log: { cells, columns } }: Pick<MiniLogProps, 'log'>) {
+  return (
+    <g className={styles.indexes} data-indexes>
+      {cells.map(({ index, fill }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: cells are fixed slots that entries move through
+        <text key={i} x={round((i + 0.5) * columns.pitch - GAP / 2)} y={-MINI_LOG_PADDING}>
+          {fill !== 'omitted' && index}
+        </text>
+      ))}
+    </g>
+  );
+}
+
+function LastIndex({ log: { lastIndex, columns }, sizes }: MiniLogProps) {
+  return (
+    <text
+      className={styles.indexes}
+      x={round(columns.width + 1)}
+      y={miniCellHeight(sizes) / 2}
+      dy="0.36em"
+      textAnchor="end"
+      data-indexes
+    >
+      {lastIndex > 0 && lastIndexText(lastIndex)}
+    </text>
   );
 }
 
@@ -82,6 +111,7 @@ interface CellProps extends Readonly<Record<'x' | 'width' | 'height', number>> {
 
 function Cell({ cell, x, width, height, highlighted }: CellProps) {
   const { selection } = useApp();
+  const drawn = useDrawn();
   const { term, index, fill } = cell;
   const entry = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
   return (
@@ -112,9 +142,9 @@ function Cell({ cell, x, width, height, highlighted }: CellProps) {
       )}
       {fill === 'compacted' && <path d={`M2 ${height - 1}l${round(width / 2 - 2)} ${2 - height}m0 ${height - 2}L${width - 2} 1`} />}
       {cell.isDoomed && <path className={styles.strike} d={`M1 ${height - 1}L${width - 1} 1`} />}
-      {(entry !== undefined || fill === 'omitted') && (
+      {((entry !== undefined && drawn.terms) || fill === 'omitted') && (
         <text x={round(width / 2)} y={height / 2} dy="0.36em">
-          {entry === undefined ? '…' : index}
+          {entry === undefined ? '…' : term}
         </text>
       )}
     </g>

@@ -1,8 +1,8 @@
 /** Leaves out of a member's view what the current stop does not draw. */
-import type { MiniLogData, RoleLabel } from '../../../../view/index.ts';
+import type { RoleLabel } from '../../../../view/index.ts';
 import { type Drawn, isSimplified } from '../../../core/views/drawnParts.ts';
 import { drawnFill } from '../../log/drawnGrid.ts';
-import type { MemberView } from './memberView.ts';
+import type { MemberView, MiniLogView } from './memberView.ts';
 
 export function drawnMember(view: MemberView, drawn: Drawn): MemberView {
   if (!isSimplified(drawn)) return view;
@@ -17,12 +17,12 @@ export function drawnMember(view: MemberView, drawn: Drawn): MemberView {
 }
 
 /** It leaves out what the Raft log does. */
-function drawnMiniLog({ cells, commitIndex, committedCells }: MiniLogData, drawn: Drawn): MiniLogData {
+function drawnMiniLog(log: MiniLogView, drawn: Drawn): MiniLogView {
   const showsFates = drawn.commit === true && drawn.notes === true;
   return {
-    cells: cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn), isDoomed: cell.isDoomed && showsFates })),
-    commitIndex,
-    committedCells: drawn.commit && committedCells,
+    ...log,
+    cells: log.cells.map((cell) => ({ ...cell, fill: drawnFill(cell.fill, drawn), isDoomed: cell.isDoomed && showsFates })),
+    committedCells: drawn.commit && log.committedCells,
   };
 }
 

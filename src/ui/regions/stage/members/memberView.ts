@@ -26,7 +26,12 @@ import {
   wallClockErrorOf,
 } from '../../../../view/index.ts';
 import { type Action, isStart } from '../../../../workers/index.ts';
+import type { MiniLogColumns } from '../geometry/miniLogColumns.ts';
 import type { StageMessages } from '../menus/menuItems.ts';
+
+export interface MiniLogView extends MiniLogData {
+  readonly columns: MiniLogColumns;
+}
 
 /** Everything that React draws of a member. It re-renders only when one of these fields changes. */
 export interface MemberView {
@@ -50,7 +55,7 @@ export interface MemberView {
   /** That text names a fault. */
   readonly isFaulty: boolean;
   readonly votes: readonly VoteMark[];
-  readonly miniLog: MiniLogData | undefined;
+  readonly miniLog: MiniLogView | undefined;
   readonly followedKey: string;
   readonly value: string | undefined;
   /** A later write of the key has been committed. */
@@ -66,8 +71,8 @@ export interface MemberView {
 
 interface MemberViewOptions {
   readonly key: string;
-  /** The number of cells in its mini log; 0 = it has none. */
-  readonly miniCells: number;
+  /** Without them, it has no mini log. */
+  readonly miniColumns?: MiniLogColumns | undefined;
   readonly hasRevisions?: boolean;
   readonly hidesNotes?: boolean;
   readonly shaded: boolean;
@@ -75,6 +80,7 @@ interface MemberViewOptions {
 }
 
 export function memberView(frame: Frame, member: MemberFrame, options: MemberViewOptions): MemberView {
+  const columns = options.miniColumns;
   return {
     ordinal: member.ordinal,
     name: member.name,
@@ -92,7 +98,7 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     votes: member.health === 'up' ? voteMarks(frame, member) : [],
     membership: membershipStatusOf(member),
     catchingUp: options.hidesNotes ? undefined : catchUp(frame, member),
-    miniLog: options.miniCells > 0 ? miniLogOf(frame, member, options.miniCells) : undefined,
+    miniLog: columns && { ...miniLogOf(frame, member, columns.count), columns },
     followedKey: options.key,
     value: appliedValue(frame, member, options.key).value,
     isValueOld: !options.hidesNotes && isOutdated(frame, member, options.key),
