@@ -19,7 +19,7 @@ its standard input closes. See docs/clients.md for use in tests.
   --members N      cluster size, 1 to 9 (default 3)
   --port N         first of the members' consecutive ports; a free port replaces a taken one; 0: any (default 2379)
   --seed N         seed for election timeouts and all other randomness (default 1)
-  --keep FILE      persist acknowledged writes to this file, and restore them at startup
+  --keep FILE      sync each write to this file before it is acknowledged, and restore the writes at startup
   --run FILE       start from a saved run, at the time at which it opens
   --save FILE      on exit, write the run to a file that the page can open
   --auto-compaction-mode, --auto-compaction-retention

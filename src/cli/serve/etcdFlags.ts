@@ -2,10 +2,11 @@
  * Lets `serve` start with a command line that was written for etcd 3.6 (etcd-io/etcd:server/etcdmain/help.go). Each of etcd's flags
  * is applied (`memberFlags.ts`), translated to a flag of ours, reported as having no effect, or refused with what to use instead.
  */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { BOOLEAN_FLAGS, FLAGS } from './memberFlags.ts';
+import { createFolder } from './outputFiles.ts';
 
 const names = (list: string): readonly string[] => list.split(/\s+/);
 
@@ -121,7 +122,7 @@ function keepFileIn(folder: string): string {
       `--data-dir ${folder} holds a real etcd's data, which serve cannot read: use another folder, or --keep FILE`,
     );
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    createFolder(folder);
   } catch (error) {
     throw new UsageError(`--data-dir ${folder}: ${error instanceof Error ? error.message : error}`);
   }

@@ -40,6 +40,8 @@ export interface KeepParser {
   add(line: string): void;
   /** Whether a last line without a newline can be an interrupted append. If not, it is passed to {@link add}. */
   isTorn(line: string): boolean;
+  /** Whether the next line belongs to an append that a power loss interrupted. If so, the file's content ends before it. */
+  hasHole?(line: string): boolean;
   finish(): CommittedLog;
 }
 
@@ -93,12 +95,14 @@ export function createParser(header: string): KeepParser {
   const writtenLines = Number(/"lines":"(\d+)"/.exec(header)?.[1]);
   if (`${header}\n` !== encodeHeader(writtenLines)) throw new Error('the header does not match its checksum');
   let crc = 0;
+  let lineCount = 1;
   let head: Extract<KeepRecord, { type: 'snapshot' }> | undefined;
   const versions: StoredVersion[] = [];
   const entries: Entry[] = [];
   return {
     writtenLines,
     add(line) {
+      lineCount++;
       crc = crc32(line.slice(0, -checksumField(0).length), crc);
       if (!line.endsWith(checksumField(crc)))
         throw new Error('wrong checksum: this line was changed or moved, or one before it is missing');
@@ -109,6 +113,8 @@ export function createParser(header: string): KeepParser {
       else for (const row of record.rows) versions.push(decodeVersion(row));
     },
     isTorn: (line) => !CHECKSUM_FIELD.test(line),
+    // Blocks that never reached the disk read as zero bytes, which JSON does not contain. The header counts only synced lines.
+    hasHole: (line) => lineCount >= writtenLines && line.includes('\0'),
     finish() {
       // A snapshot is complete before the file gets its name, so no crash explains this.
       if (head === undefined || versions.length !== head.versionCount) throw new Error('the file ends inside its snapshot');

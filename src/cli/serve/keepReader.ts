@@ -71,7 +71,7 @@ function parse(
     lineNumber++;
     if (text === '' && hasNewline) continue;
     lacksNewline = !hasNewline;
-    isTorn = lacksNewline && parser?.isTorn(text) === true;
+    isTorn = (lacksNewline && parser?.isTorn(text) === true) || parser?.hasHole?.(text) === true;
     if (isTorn) break;
     if (parser === undefined) parser = checked(() => create(text.replace(/^\ufeff/, '')));
     else checked(() => parser?.add(text));

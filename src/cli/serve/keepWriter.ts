@@ -1,14 +1,15 @@
 /**
- * Writes the keep file of `serve --keep`: every applied entry is appended before any client gets a response. When the log has
- * outgrown the store, the file is replaced atomically by a snapshot of the applied state. docs/durability.md has the guarantees.
+ * Writes the keep file of `serve --keep`: every applied entry is appended and synced before any client gets a response. When the
+ * log has outgrown the store, the file is replaced atomically by a snapshot. docs/durability.md has the guarantees.
  */
-import { closeSync, fstatSync, fsyncSync, ftruncateSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
+import { closeSync, fdatasyncSync, fstatSync, ftruncateSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { assert } from '../../base/index.ts';
 import { confStateOf, type Entry, raftEntryAt, raftTermAt } from '../../engine/raft/index.ts';
 import { captureState, type Member } from '../../engine/server/index.ts';
-import type { InlineRun } from '../../sim/index.ts';
+import type { Host, InlineRun } from '../../sim/index.ts';
 import { encodeHeader, encodeLine, entryRecord, type KeepRecord, snapshotRecords, snapshotSize } from './keepFormat.ts';
-import { attempt, FileError, followLinks, messageOf, replaceFile } from './outputFiles.ts';
+import { attempt, FileError, followLinks, messageOf, replaceFile, syncFolder } from './outputFiles.ts';
 
 /** Entries after the snapshot, at most: bounds the replay at startup. */
 const MAX_ENTRIES = 50_000;
@@ -21,7 +22,7 @@ const WRITE_BYTES = 1024 * 1024;
 
 /** Both methods throw {@link FileError}. After a failure the keeper is closed, and the file holds all that was persisted before. */
 export interface KeepWriter {
-  /** Persists what the member has applied since the last call. The first call of each generation replaces the file. */
+  /** Writes and syncs what the member has applied since the last call. The first call of each generation replaces the file. */
   persist(member: Member, generation?: number): void;
   close(): void;
 }
@@ -36,13 +37,28 @@ interface Tail {
 /**
  * The running member that has applied the most entries, in the latest generation (`KernelMember.generation`). Every response of
  * that cluster came from a state no newer than its own.
+ *
+ * @param earlier processes that count too, although they may have ended
  */
-export function newestMember({ hosts, kernel }: InlineRun): Member | undefined {
+export function newestMember({ hosts, kernel }: InlineRun, earlier: readonly Host[] = []): Member | undefined {
   let newest: Member | undefined;
-  for (const { member, config } of hosts.values()) {
+  for (const { member, config } of [...hosts.values(), ...earlier]) {
     if (config.generation === kernel.membership.generation && member.appliedIndex > (newest?.appliedIndex ?? -1)) newest = member;
   }
   return newest;
+}
+
+/**
+ * Returns a function that persists the run, to be called after each advance. A member that shuts down can respond and exit within
+ * one advance, so the members that ran before it count too.
+ */
+export function createRunPersister(run: InlineRun, writer: KeepWriter): () => void {
+  let earlier: readonly Host[] = [];
+  return () => {
+    const member = newestMember(run, earlier);
+    earlier = [...run.hosts.values()];
+    if (member !== undefined) writer.persist(member, run.kernel.membership.generation);
+  };
 }
 
 /** @param warn called when the file had to be written again because another program changed it */
@@ -91,7 +107,12 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
 
   function append(fd: number, entries: readonly Entry[]): void {
     try {
-      tail = writeRecords(fd, tail, entries.map(entryRecord));
+      const written = writeRecords(fd, tail, entries.map(entryRecord));
+      // A failed sync is not retried: the system may have dropped the data, and would then report success.
+      fdatasyncSync(fd);
+      // The header follows the sync, so it never counts a line that a power loss can take. The next sync covers it.
+      writeHeader(fd, written);
+      tail = written;
     } catch (error) {
       attempt(() => ftruncateSync(fd, tail.size)); // if this fails too, the next start drops the torn line
       throw error;
@@ -118,7 +139,9 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     release(); // Windows cannot rename over an open file
     replaceFile(target, `${target}.next`, (next) => {
       tail = writeRecords(next, { size: encodeHeader(0).length, lines: 1, crc: 0 }, records);
+      writeHeader(next, tail);
     });
+    syncFolder(dirname(target));
     file = openSync(target, 'r+');
     snapshotIndex = index;
     measure(member);
@@ -145,7 +168,7 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     close: () =>
       guarded(() => {
         if (savedMember !== undefined) recreateIfChanged(savedMember);
-        if (file !== undefined) fsyncSync(file);
+        if (file !== undefined) fdatasyncSync(file);
         release();
       }),
   };
@@ -162,10 +185,7 @@ function appliedEntriesAfter({ raft, appliedIndex }: Member, index: number): rea
   return entries;
 }
 
-/**
- * Writes records at the tail, then the new line count into the header: a crash in between leaves the count too low, which is
- * harmless.
- */
+/** Writes records at the tail, and returns the new tail. */
 function writeRecords(file: number, tail: Tail, records: Iterable<KeepRecord>): Tail {
   let { size, lines, crc } = tail;
   let pending = '';
@@ -179,8 +199,11 @@ function writeRecords(file: number, tail: Tail, records: Iterable<KeepRecord>): 
     pending = '';
   }
   size += writeAt(file, pending, size);
-  writeAt(file, encodeHeader(lines), 0);
   return { size, lines, crc };
+}
+
+function writeHeader(file: number, { lines }: Tail): void {
+  writeAt(file, encodeHeader(lines), 0);
 }
 
 /** @returns the number of bytes */

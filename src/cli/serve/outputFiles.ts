@@ -7,6 +7,7 @@ import {
   fchownSync,
   fsyncSync,
   lstatSync,
+  mkdirSync,
   mkdtempSync,
   openSync,
   readlinkSync,
@@ -25,6 +26,13 @@ export class FileError extends UsageError {}
 
 /** Errors that forbid creating or renaming a file in a folder, although the file itself may be writable. */
 const NOT_REPLACEABLE = ['EACCES', 'EPERM', 'EBUSY', 'EROFS', 'ENAMETOOLONG'];
+
+/** Errors with which Windows and some network file systems refuse to sync a folder. */
+const FOLDER_SYNC_UNSUPPORTED = ['EPERM', 'EISDIR', 'EBADF', 'EINVAL', 'ENOTSUP'];
+
+function codeOf(error: unknown): string {
+  return (error as NodeJS.ErrnoException).code ?? ''; // node:fs throws nothing else
+}
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
@@ -68,7 +76,8 @@ export function isSameFile(a: string, b: string): boolean {
 
 /**
  * Replaces a file atomically: fills a temporary file, syncs it, and renames it over the target. The mode stays, and so does the
- * owner if this process may set it. If this throws, the target is unchanged and the temporary file is removed.
+ * owner if this process may set it. If this throws, the target is unchanged and the temporary file is removed. The rename is
+ * durable only after {@link syncFolder}.
  *
  * @param target not a symbolic link
  * @param temporary in the target's folder; a leftover of that name is removed
@@ -95,12 +104,28 @@ export function replaceFile(target: string, temporary: string, fill: (file: numb
     attempt(() => rmSync(temporary, { force: true }));
     throw error;
   }
-  // Makes the rename survive a power loss. Windows and some network file systems cannot sync a folder.
-  attempt(() => {
-    const folder = openSync(dirname(target), 'r');
-    attempt(() => fsyncSync(folder));
-    closeSync(folder);
-  });
+}
+
+/** Makes the folder's new and renamed entries survive a power loss, on systems that can sync a folder. */
+export function syncFolder(path: string): void {
+  let folder: number | undefined;
+  try {
+    folder = openSync(path, 'r');
+    fsyncSync(folder);
+  } catch (error) {
+    if (!FOLDER_SYNC_UNSUPPORTED.includes(codeOf(error))) throw error;
+  } finally {
+    attempt(() => folder !== undefined && closeSync(folder)); // it was only read
+  }
+}
+
+/** Creates a folder with any missing parents, for its owner only, so that they survive a power loss. */
+export function createFolder(path: string): void {
+  const first = mkdirSync(path, { recursive: true, mode: 0o700 });
+  if (first === undefined) return;
+  // Absolute paths without links, so that each parent is a prefix of the text.
+  const top = realpathSync(first);
+  for (let created = realpathSync(path); created.startsWith(top); created = dirname(created)) syncFolder(dirname(created));
 }
 
 /** Runs a file operation whose failure changes nothing for the caller. */
@@ -146,10 +171,10 @@ function tryWrite(path: string, content: Buffer): string | undefined {
 function tryReplace(target: string, content: Buffer): boolean {
   try {
     replaceFile(target, `${target}.${process.pid}.next`, (file) => writeFileSync(file, content));
+    attempt(() => syncFolder(dirname(target)));
     return true;
   } catch (error) {
-    const { code = '' } = error as NodeJS.ErrnoException; // node:fs throws nothing else
-    if (NOT_REPLACEABLE.includes(code)) return false;
+    if (NOT_REPLACEABLE.includes(codeOf(error))) return false;
     throw error;
   }
 }

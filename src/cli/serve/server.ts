@@ -11,7 +11,7 @@ import { encodeRun, exceedsRunFile } from './encodeRunFile.ts';
 import { acquireFileLock } from './fileLock.ts';
 import { createServedRun, replayRun, type ServedRunOptions } from './initialRun.ts';
 import { readKeepFile } from './keepReader.ts';
-import { createKeepWriter, type KeepWriter, newestMember } from './keepWriter.ts';
+import { createKeepWriter, createRunPersister, type KeepWriter } from './keepWriter.ts';
 import { endpointAt, openPorts, portsFrom } from './memberPortManager.ts';
 import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './outputFiles.ts';
 import { type RealTimeCluster, startCluster } from './realTimeCluster.ts';
@@ -117,11 +117,8 @@ async function openServer(options: ClusterServerOptions): Promise<Server> {
     const lastCall = run.kernel.journal.reduce((last, { action }) => Math.max(last, action.type === 'call' ? action.call : 0), 0);
     const recorder = createRecorder(run, restored !== undefined && exceedsRunFile(restored) ? restored : undefined);
     const keepWriter = keep === undefined ? undefined : createKeepWriter(keep, options.warn ?? print);
-    const persist = () => {
-      const member = keepWriter && newestMember(run);
-      if (member !== undefined) keepWriter?.persist(member, run.kernel.membership.generation);
-    };
-    persist();
+    const persist = keepWriter && createRunPersister(run, keepWriter);
+    persist?.();
     const cluster = startCluster(run, {
       ordinalOf: (endpoint) => endpoints.indexOf(endpoint) + 1,
       ordinalOfMember: ({ id }) => run.kernel.places.get(id) ?? 0,
@@ -129,7 +126,7 @@ async function openServer(options: ClusterServerOptions): Promise<Server> {
       onReleased({ actions }) {
         recorder.record(actions);
         try {
-          persist();
+          persist?.();
           return true;
         } catch (error) {
           fail(error);

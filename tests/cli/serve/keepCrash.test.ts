@@ -1,7 +1,6 @@
 // Fault injection for the keep file: a kill or a full disk at every file operation in turn, compared with what was acknowledged.
 // @module-tag long
 import fs, { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
@@ -10,7 +9,7 @@ import { FileError, saveRun } from '../../../src/cli/serve/outputFiles.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { cloneMember, type Member } from '../../../src/engine/server/index.ts';
 import { dial } from './grpcClient.ts';
-import { compaction, memberOf, newRun, persistedRun, put, send, temporaryFolders } from './keepSupport.ts';
+import { compaction, memberOf, newRun, patchFs, persistedRun, put, send, temporaryFolders } from './keepSupport.ts';
 
 /** Operation number `at` fails; a write gets half of its bytes through first. After a kill, no later operation happens either. */
 const fault = { at: Number.POSITIVE_INFINITY, isKill: false, operations: [] as string[] }; // starts empty
@@ -24,6 +23,7 @@ const OPERATIONS = [
   'write',
   'writeFile',
   'fsync',
+  'fdatasync',
   'close',
   'rename',
   'rm',
@@ -53,12 +53,6 @@ function withFaults(name: (typeof OPERATIONS)[number]): (...args: unknown[]) => 
     if (name === 'close') call(args);
     throw Object.assign(new Error('ENOSPC: no space left on device'), { code: 'ENOSPC' });
   };
-}
-
-/** Unlike `vi.mock`, this also reaches modules that an earlier test file has already loaded. */
-function patchFs(functions: object): void {
-  Object.assign(fs, functions);
-  syncBuiltinESMExports();
 }
 
 beforeAll(() => patchFs(Object.fromEntries(OPERATIONS.map((name) => [`${name}Sync`, withFaults(name)]))));

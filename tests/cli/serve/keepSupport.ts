@@ -1,5 +1,6 @@
 /** A simulated cluster with a keep file and without sockets. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import fs, { mkdtempSync, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
@@ -16,6 +17,12 @@ export function temporaryFolders(): () => string {
   const root = mkdtempSync(join(tmpdir(), 'etcdscope-keep-'));
   afterAll(() => rmSync(root, { recursive: true }));
   return () => mkdtempSync(join(root, 'case-'));
+}
+
+/** Replaces functions of `node:fs`. Unlike `vi.mock`, this also reaches modules that an earlier test file has already loaded. */
+export function patchFs(functions: object): void {
+  Object.assign(fs, functions);
+  syncBuiltinESMExports();
 }
 
 export function put(key: string, value: string): Request {
@@ -40,8 +47,8 @@ export function stateOf(run: InlineRun): StateSnapshot {
   return captureState(memberOf(run));
 }
 
-/** Sends a request to n1, and advances until it is applied. @returns the actions that were carried out */
-export function send(run: InlineRun, request: Request) {
+/** Sends a request to n1. */
+export function submit(run: InlineRun, request: Request): void {
   actInline(run, {
     type: 'call',
     call: run.kernel.journal.length + 1,
@@ -52,6 +59,11 @@ export function send(run: InlineRun, request: Request) {
     requireLeader: false,
     text: '',
   });
+}
+
+/** Sends a request to n1, and advances until it is applied. @returns the actions that were carried out */
+export function send(run: InlineRun, request: Request) {
+  submit(run, request);
   return advanceInline(run, run.kernel.now + 5 * MILLISECOND).actions;
 }
 
