@@ -33,7 +33,11 @@ const NATIVE = {
 };
 
 /** The files that use `vi.mock`, and so need Vite's module runner. */
-const WITH_MOCKS = ['tests/ui/regions/stage/drawings/drawings.test.tsx', 'tests/workers/mainThread/resumedQueries.test.ts'];
+const WITH_MOCKS = [
+  'tests/ui/core/consoles/runningPrograms.test.ts',
+  'tests/ui/regions/stage/drawings/drawings.test.tsx',
+  'tests/workers/mainThread/resumedQueries.test.ts',
+];
 
 /**
  * Runs the files that need a DOM last. Vitest replaces a worker whenever the next file has another environment, and the new worker

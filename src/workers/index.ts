@@ -96,6 +96,7 @@ export { createRequestClient, type RequestOutcome } from './requestClient.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
 export { createWorker } from './shared/createWorker.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
+export { firstOrigins, type OriginSpan } from './shared/origin.ts';
 export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
 export { SINGLE_FILE } from './shared/singleFile.ts';
 export { isChunkError } from './shared/workerFailure.ts';

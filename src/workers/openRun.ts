@@ -15,6 +15,7 @@ import { openPageRun } from './mainThread/runImplementation.ts';
 import type { Run } from './mainThread/runInterface.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 import type { Checkpoint } from './shared/checkpoint.ts';
+import type { OriginSpan } from './shared/origin.ts';
 import {
   DEFAULT_RUN,
   type ExampleCalls,
@@ -70,9 +71,10 @@ export function openRestoredRun(members: number, seed: number, snapshot: Bytes, 
  *
  * @param examples omitted if the run has no example puts
  * @param from a checkpoint of the same run to resume from
+ * @param origins of the actions of its journal
  */
-export function openSavedRun(saved: SavedRun, examples?: ExampleCalls, from?: Checkpoint): Run {
-  return openPageRun(savedRunSetup(saved, examples, from), startWorker);
+export function openSavedRun(saved: SavedRun, examples?: ExampleCalls, from?: Checkpoint, origins?: readonly OriginSpan[]): Run {
+  return openPageRun({ ...savedRunSetup(saved, examples, from), origins }, startWorker);
 }
 
 /** Opens a scripted run in its own workers. Throws if the scenario is invalid. */

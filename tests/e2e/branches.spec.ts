@@ -92,8 +92,6 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   await advanceBy(page, 3 * SECOND);
   const stopped = await inPage(page, (run) => run.journal().find(({ action }) => action.type === 'crash'));
   expect(stopped?.at).toBe(at + 1);
-  // Earlier writes exist on the new branch.
-  expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
   await undoButton(page).click();
   await expect.poll(() => digests(page)).toEqual(old);
@@ -105,6 +103,12 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   await page.keyboard.type('get color', { delay: 30 });
   await waitForBranch(page);
   await expect(page.locator('[data-region="prompt"] input')).toHaveValue('get color');
+
+  // Earlier writes exist on the new branch. After a command, Undo keeps the branch and starts the member.
+  await advanceBy(page, 3 * SECOND);
+  expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
+  await undoButton(page).click();
+  expect(await inPage(page, (run) => run.pendingActions())).toMatchObject([{ type: 'restart' }]);
 });
 
 test('two branches are compared side by side on one clock, and the list switches between them', async ({ page }) => {

@@ -61,7 +61,7 @@ export interface Shell {
   setEndpoints(endpoints: readonly string[], env?: SessionState['env']): void;
   /** Runs the queue of a restored session. */
   resume(): void;
-  /** Kills the running command without a trace, and continues from another state. The text at the prompt stays. */
+  /** Continues from another state. If that has no running command, this one is killed without a trace. The prompt's text stays. */
   replaceSession(session: SessionState): void;
   /** Says that the page has ended what this line had started. */
   reportEnded(line: string): void;
@@ -378,7 +378,7 @@ export function createShell(
     resume: () => dispatch({ type: 'resume', at: target.now() }),
     replaceSession: (session) => {
       state = { ...session, input: state.input, endpoints: state.endpoints };
-      program?.kill();
+      if (session.running === undefined) program?.kill();
       onChange(state);
     },
     reportEnded: (line) => backgroundIo.hint({ code: 'endedByPage', line }),

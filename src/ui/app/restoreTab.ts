@@ -13,6 +13,7 @@ import { WEB_STORAGE } from '../persistence/storage.ts';
 import { acquireTabName, previousTabName } from '../persistence/tabName.ts';
 import { retryDelayMs } from '../persistence/writeQueue.ts';
 import { reportWrite } from '../persistence/writeStatus.ts';
+import { repeatAwaitingInputs } from '../session/branches/awaitingInputs.ts';
 import { archiveClosedTabs, offerClosedTab } from '../session/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../session/recentRuns/loadManager.ts';
 import { historyOf, recentKey } from '../session/recentRuns/records.ts';
@@ -67,6 +68,7 @@ export async function restoreTab(previousName: string | undefined): Promise<Rest
         app.recent.setState({ keys });
         const { loadManager } = app.branches.getState();
         if (tree !== undefined) void loadManager().then((manager) => manager?.attach(opened.run, tree));
+        void repeatAwaitingInputs(app, stored.awaiting ?? []);
         void startAutosave(app, db, { isRestored: true });
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);

@@ -10,7 +10,7 @@ import type { ConsoleRegistry } from './consoles/consoleRegistry.ts';
 import type { Sessions } from './consoles/consoles.ts';
 import { createScheduler, type Scheduler } from './rendering/frameScheduler.ts';
 import { hasTask } from './stores/activity.ts';
-import { type BranchStore, createBranches } from './stores/branches.ts';
+import { type AwaitingInput, type BranchStore, createBranches } from './stores/branches.ts';
 import { createMentions, type MentionStore } from './stores/mentions.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
@@ -38,14 +38,14 @@ export interface AppServices {
   readonly actions: AppActions;
   /** The registry of console sessions by run. The console is lazy-loaded and passes `make` once its chunk has arrived. */
   readonly consoles: (make: () => ConsoleRegistry) => ConsoleRegistry;
-  /** A run's console sessions. Until its consoles exist, those that were attached to it. */
+  /** A run's console sessions. Until its consoles exist and have resumed their programs, those that were attached to it. */
   readonly sessions: (run: Run) => Sessions | undefined;
   /** Attaches stored or imported sessions to a run, before its consoles are created. */
   readonly attachSessions: (attachment: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The branches of the current run. */
   readonly branches: BranchStore;
-  /** Starts a branch at the displayed moment, and runs the action there. */
-  readonly runInNewBranch: (act: () => void) => void;
+  /** Starts a branch at the displayed moment, and runs the action there. @param input the same as data, for a reload */
+  readonly runInNewBranch: (act: () => void, input?: AwaitingInput) => void;
   /** Which runs hold the user's work, and how to restore those that were replaced. */
   readonly recent: RecentStore;
   /** Which dialogs and banners are open. */
@@ -90,12 +90,11 @@ export function createAppServices(
   const openConsoles = new WeakMap<Run, boolean | undefined>();
   function sessions(run: Run): Sessions | undefined {
     const stored = attached.get(run);
-    // While a run replays its journal, its consoles have not resumed yet.
-    const current = (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? stored;
+    const current = registry?.sessionsOf(run) ?? stored;
     if (current === undefined) return undefined;
-    const { tabs, active, panes, files } = current;
+    const { tabs, active, panes, files, closed, sides } = current;
     const open = openConsoles.has(run) ? openConsoles.get(run) : stored?.open;
-    return { tabs, active, open, panes, ...(files && { files }) };
+    return { tabs, active, open, panes, closed, sides, ...(files && { files }) };
   }
   const recent = createRecent(runs, sessions);
   const sources = { root, settings, runs, pageState, branches, overlay, recent, scheduler, sessions };
@@ -128,15 +127,15 @@ export function createAppServices(
     // The toast would describe the wrong run, and so would its Undo.
     toasts.getState().dismissAction();
   });
-  const runInNewBranch = (act: () => void) => {
+  const runInNewBranch = async (act: () => void, input?: AwaitingInput) => {
     // Later actions belong to the branch, even the one that would advance the lesson.
     pageState.setState({ stepAction: undefined });
-    void branches
-      .getState()
-      .loadManager()
-      .then((manager) => manager?.startBranch(act));
+    if (input !== undefined) branches.setState(({ awaiting }) => ({ awaiting: [...awaiting, input] }));
+    const manager = await branches.getState().loadManager();
+    await manager?.startBranch(act);
+    branches.setState(({ awaiting }) => ({ awaiting: awaiting.filter((other) => other !== input) }));
   };
-  const actions = createAppActions({ runs, toasts, pageState, arrangement, settings, scheduler, stageTool, runInNewBranch });
+  const actions = createAppActions({ ...sources, toasts, arrangement, stageTool, runInNewBranch });
   const inspect = (item?: Selectable) => {
     if (item !== undefined && !deepEqual(item, selection.getState().selected)) select(item, true);
     arrangement.dispatch({ type: 'showPanel', panel: 'inspector' });

@@ -20,6 +20,7 @@ import type { SequenceView } from './stores/sequence.ts';
 import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
+import { userStateOf } from './stores/userState.ts';
 
 type Equal<T> = (a: T, b: T) => boolean;
 
@@ -242,6 +243,5 @@ export function useExampleCalls(): number {
 
 /** The virtual time at which the user last cleared the screen; 0 = never. */
 export function useClearedAt(): number {
-  const run = useRun();
-  return usePageState(({ clearedAt }) => clearedAt?.get(run)) ?? 0;
+  return useStore(userStateOf(useRun()), ({ clearedAt }) => clearedAt) ?? 0;
 }

@@ -4,6 +4,7 @@ import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import type { Sessions } from '../core/consoles/consoles.ts';
 import { whenStarted } from '../core/stores/runs.ts';
+import { userStateOf } from '../core/stores/userState.ts';
 import type { AutosaveDb, RunContext } from './autosaveDb.ts';
 import { createDigestSampler } from './digestSampler.ts';
 import { hasReplayed } from './reopenRun.ts';
@@ -21,8 +22,9 @@ const COOLDOWN_FACTOR = 10;
 /**
  * Starts autosave. A failed write is retried with backoff.
  * @param isRestored the run was read from the database
+ * @param maxReplayedRows for tests
  */
-export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean): void {
+export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, maxReplayedRows = MAX_REPLAYED_ROWS): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];
   let time: readonly number[] = [];
@@ -31,7 +33,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
   let failureCount = 0;
   let retryAt = 0;
   let saved = app.runs.getState().run;
-  const checkpoints = createCheckpoints();
+  const checkpoints = createCheckpoints(maxReplayedRows);
   const sampleDigests = createDigestSampler((run, digests) => {
     db.setDigests(run, digests);
     before = [];
@@ -54,7 +56,8 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function contextOf(run: Run): RunContext {
     const { infoOf, keys } = app.recent.getState();
-    return { sessions: app.sessions(run), history: { info: infoOf(run), keys, activity: app.runs.getState().activityOf(run) } };
+    const history = { info: infoOf(run), keys, activity: app.runs.getState().activityOf(run) };
+    return { sessions: app.sessions(run), history, awaiting: app.branches.getState().awaiting };
   }
 
   function poll(): void {
@@ -71,6 +74,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
       annotations,
       run.journal().length,
       run.pendingActions(),
+      userStateOf(run).getState(),
       sessions,
       history.info,
       history.keys,
@@ -118,7 +122,7 @@ interface Checkpoints {
   take(run: Run, sessions: Sessions | undefined): Checkpoint | undefined;
 }
 
-function createCheckpoints(): Checkpoints {
+function createCheckpoints(maxReplayedRows: number): Checkpoints {
   let owner: Run | undefined;
   /** Trace rows at the latest checkpoint. */
   let rows = 0;
@@ -143,7 +147,7 @@ function createCheckpoints(): Checkpoints {
         rows = 0;
         owner = run;
       }
-      const isDue = run.recording().count - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
+      const isDue = run.recording().count - rows > maxReplayedRows && performance.now() >= cooldownUntil;
       if (isDue)
         void make(
           run,

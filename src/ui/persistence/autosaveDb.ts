@@ -4,8 +4,11 @@
  */
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
+import { allSessionsOf } from '../core/consoles/consoleState.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
+import type { AwaitingInput } from '../core/stores/branches.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
+import { userStateOf } from '../core/stores/userState.ts';
 import { commitAll } from './atomicTransaction.ts';
 import { type AutosaveDelta, parseDelta, type TabHistory, type TabRecord } from './autosaveRecords.ts';
 import type { StoredDigests } from './digestSampler.ts';
@@ -27,7 +30,7 @@ interface Schema extends DBSchema {
 
 const STORES = ['places', 'scenarios', 'journals', 'sessions', 'checkpoints', 'plans'] as const;
 
-export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant' | 'savedAt'> {
+export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant' | 'savedAt' | 'awaiting'> {
   /** Undefined: stored by release 7237d82 or earlier. */
   readonly history: TabHistory | undefined;
 }
@@ -44,6 +47,7 @@ export interface ClosedTab {
 export interface RunContext {
   readonly sessions: Sessions | undefined;
   readonly history: TabHistory;
+  readonly awaiting: readonly AwaitingInput[];
 }
 
 export interface AutosaveDb {
@@ -141,11 +145,10 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
   }
 
   /** @param isWhole merge the segments since the last checkpoint into one; otherwise a long run would have thousands */
-  function deltaOf(run: Run, { sessions, history }: RunContext, isWhole: boolean): AutosaveDelta {
+  function deltaOf(run: Run, { sessions, history, awaiting }: RunContext, isWhole: boolean): AutosaveDelta {
     const isNew = written?.run !== run;
     const before = written?.run === run ? written : { count: 0, mergedCount: 0, tabs: new Set<ConsoleTab>(), hasPlan: false };
     const first = isWhole ? before.mergedCount : before.count;
-    const tabs = sessions?.tabs ?? [];
     const { exampleCalls } = run;
     const place: TabRecord = {
       tab: ownName,
@@ -154,13 +157,18 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       playhead: run.playhead(),
       isPlaying: run.state().playing,
       undone: run.pendingActions(),
+      origins: run.origins(),
+      userState: userStateOf(run).getState(),
       examples: { exampleCalls, planned: [] },
       hasActed: run.hasActed(),
       about: run.state().annotations,
       history,
+      awaiting,
       meant: sampled?.run === run ? sampled.digests : undefined,
       sessions: sessions && {
-        clients: tabs.map(({ client }) => client),
+        clients: sessions.tabs.map(({ client }) => client),
+        closings: (sessions.closed ?? []).map(({ client, closedAt }) => ({ client, closedAt })),
+        sides: sessions.sides,
         active: sessions.active,
         open: sessions.open,
         panes: sessions.panes,
@@ -172,7 +180,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       ...(isNew ? { scenario: run.scenario } : {}),
       first,
       news: run.journal().slice(first),
-      tabs: tabs.filter((tab) => !before.tabs.has(tab)),
+      tabs: allSessionsOf(sessions).filter((tab) => !before.tabs.has(tab)),
       ...(before.hasPlan ? {} : { plan: run.planned() }),
     };
   }
@@ -251,7 +259,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       isMerging = false;
       needsReconnect = false;
       const mergedCount = isSmall ? length : written?.run === run ? written.mergedCount : 0;
-      written = { run, count: length, mergedCount, tabs: new Set(context.sessions?.tabs), hasPlan: true };
+      written = { run, count: length, mergedCount, tabs: new Set(allSessionsOf(context.sessions)), hasPlan: true };
     },
     writeOnUnload(run, context) {
       const change = deltaOf(run, context, isMerging);
@@ -295,9 +303,11 @@ function runOf({ place, scenario, journal, tabs, checkpoint, plan }: StoredParts
   const { sessions, hasActed = false, history, ...rest } = place;
   const { exampleCalls, planned: recordedPlan } = place.examples;
   const planned = plannedEntries({ journal: plan ?? recordedPlan, exampleCalls }, place.live, hasActed);
-  const open = (sessions?.clients ?? []).flatMap((client) => tabs.find((tab) => tab.client === client) ?? []);
+  const recordsOf = (client: number) => tabs.filter((tab) => tab.client === client).slice(0, 1);
+  const open = (sessions?.clients ?? []).flatMap(recordsOf);
+  const closed = sessions?.closings?.flatMap(({ client, closedAt }) => recordsOf(client).map((tab) => ({ ...tab, closedAt })));
   const examples = { exampleCalls, planned };
-  return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open }, checkpoint, history };
+  return { ...rest, scenario, journal, examples, sessions: sessions && { ...sessions, tabs: open, closed }, checkpoint, history };
 }
 
 /** Approximate size in bytes, counting one per character of Latin text. */

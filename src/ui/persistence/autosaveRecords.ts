@@ -1,7 +1,9 @@
 /** The records that autosave writes for a tab's run. */
 
 import type { Checkpoint, JournalEntry, Scenario } from '../../workers/index.ts';
+import type { ClosedSession } from '../core/consoles/consoleState.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
+import type { AwaitingInput } from '../core/stores/branches.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { StoredDigests } from './digestSampler.ts';
@@ -18,7 +20,8 @@ export interface TabHistory {
 }
 
 /** The small, frequently changing part of a stored run. */
-export interface TabRecord extends Pick<SerializedRun, 'live' | 'playhead' | 'isPlaying' | 'undone' | 'examples' | 'about'> {
+export interface TabRecord
+  extends Pick<SerializedRun, 'live' | 'playhead' | 'isPlaying' | 'undone' | 'origins' | 'userState' | 'examples' | 'about'> {
   readonly tab: string;
   /** ms since 1970. */
   readonly savedAt: number;
@@ -30,8 +33,18 @@ export interface TabRecord extends Pick<SerializedRun, 'live' | 'playhead' | 'is
   readonly isArchived?: boolean;
   /** Missing until the first digests have been computed. */
   readonly meant?: StoredDigests | undefined;
-  /** Client numbers of the console sessions, in order. Undefined: the console had not loaded yet. */
-  readonly sessions: (Omit<Sessions, 'tabs'> & { readonly clients: readonly number[] }) | undefined;
+  /** Missing in records of release 0.12.0 and earlier. */
+  readonly awaiting?: readonly AwaitingInput[];
+  /** Undefined: the console had not loaded yet. */
+  readonly sessions: SessionIndex | undefined;
+}
+
+/** The sessions themselves are separate records. */
+interface SessionIndex extends Omit<Sessions, 'tabs' | 'closed'> {
+  /** Client numbers of the open sessions, in order. */
+  readonly clients: readonly number[];
+  /** Missing in records of release 0.12.0 and earlier. */
+  readonly closings?: readonly Pick<ClosedSession, 'client' | 'closedAt'>[];
 }
 
 /** The changes to a tab's run since the last write. */

@@ -1,7 +1,9 @@
 /** Turns a serialized run back into a running one. */
 import { openSavedRun, type Run, type SavedConsoleTab } from '../../workers/index.ts';
+import { stepsWithin } from '../core/actions/undoStack.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
+import { userStateOf } from '../core/stores/userState.ts';
 
 /** A run that is replaying to its opening time, with its console sessions. */
 export interface OpenedRun {
@@ -14,6 +16,7 @@ const sources = new WeakMap<Run, SerializedRun>();
 /** Continues a run where it was left. */
 export function reopenRun(serialized: SerializedRun): OpenedRun {
   const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = serialized;
+  const { origins, userState } = serialized;
   const run = openSavedRun(
     {
       ...about,
@@ -26,7 +29,11 @@ export function reopenRun(serialized: SerializedRun): OpenedRun {
     },
     examples,
     checkpoint,
+    origins,
   );
+  // The new run reuses the ids of the inputs that it lacks.
+  if (userState !== undefined)
+    userStateOf(run).setState({ ...userState, undoSteps: stepsWithin(userState.undoSteps, origins ?? []) });
   sources.set(run, { ...serialized, checkpoint: undefined });
   return { run, sessions };
 }

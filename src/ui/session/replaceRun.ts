@@ -102,6 +102,10 @@ export function returnToPreviousRun(app: AppServices, changes: Omit<Replacement,
 export function swapRuns(app: AppServices): void {
   if (app.runs.getState().previousRun === undefined) return;
   returnToPreviousRun(app);
+  announceReturn(app);
+}
+
+export function announceReturn(app: AppServices): void {
   app.toasts.getState().show({ text: (messages) => messages.chrome.returnedToPrevious, undo: () => swapRuns(app), tone: 'done' });
 }
 
@@ -136,8 +140,7 @@ export async function openRecentRun(app: AppServices, key: string): Promise<void
   await (await app.recent.getState().loadManager())?.open(key, signal);
 }
 
-export function undoReplacement(app: AppServices): boolean {
+export function undoReplacement(app: AppServices): void {
   if (originOf(app.runs.getState().activity) === 'guided') void leaveGuidedRuns(app);
   else swapRuns(app);
-  return true;
 }

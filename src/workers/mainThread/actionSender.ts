@@ -1,16 +1,18 @@
 /** Sends user actions to the bus: immediately during playback, and on the next play or step while paused. */
 import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim/index.ts';
+import type { Actor } from '../shared/origin.ts';
+import type { ActionOrigins } from './actionOrigins.ts';
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock } from './playbackClock.ts';
-import type { UserInput } from './replayPlan.ts';
-import type { ActionGuard, Actor, RunActions } from './run/actionsInterface.ts';
+import type { ActionGuard, RunActions } from './run/actionsInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
 interface Dependencies {
   readonly clock: Clock;
   readonly trace: TraceBuffer;
   readonly bus: BusClient;
+  readonly origins: ActionOrigins;
   /** Defers a callback until the run has opened; before that the bus has no cluster. */
   readonly afterOpening: (act: () => void) => void;
   /** Whether one of the page's example puts has been sent and not answered. */
@@ -30,31 +32,24 @@ export interface ActionSender {
   perform(actions: readonly Action[], actor?: Actor, isAutomatic?: boolean): boolean;
   /** Pauses until `perform` accepts an action that is not automatic. */
   pauseUntilAction(): void;
-  actorOf(action: Action): Actor | undefined;
-  setActor(action: Action, actor: Actor | undefined): void;
   /** Wraps `targetOf`, so that a request counts as made by the actor who last asked for its client. */
   trackActors(targetOf: RunActions['target']): RunActions['target'];
-  /**
-   * Returns the user's latest input up to `time`, and any other inputs made during the same pause. Inputs from before the run was
-   * opened are unknown.
-   */
-  latestInputs(time: SimTime): readonly UserInput[];
-  setGuard(guard: ActionGuard): void;
-  refusalCount(): number;
+  readonly runMethods: Pick<RunActions, 'actorOf' | 'inputOf' | 'origins' | 'setGuard' | 'refusalCount' | 'takeBack'>;
   /** Sends the actions that were held while paused, or behind an example put. */
   release(): void;
   /** Whether actions are waiting for an example put to finish, so that it does not become part of the user's scene. */
   isBehindExample(): boolean;
   /** Cancels the remaining example puts, as the first action does. */
   cancelExamples(): void;
-  /** Removes held actions. Returns false if any of them has already been sent. */
-  takeBack(actions: readonly Action[]): boolean;
   schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
   /** The time of the next scheduled fault, which no advance may pass; infinite if there is none. */
   nextScheduled(): SimTime;
   /** Sends the scheduled faults that are due, also while paused. */
   sendDue(live: SimTime): void;
+  /** Must be called with all entries of the journal, in order. */
   markExecuted(entries: readonly JournalEntry[]): void;
+  /** Performs the actions that were pending when the run was stored. */
+  restorePending(actions: readonly Action[]): void;
   waiting(): readonly Action[];
   unexecuted(): readonly Action[];
   /** Whether the user has acted or begun to type, which cancels the remaining example puts. */
@@ -65,6 +60,7 @@ export function createActionSender({
   clock,
   trace,
   bus,
+  origins,
   afterOpening,
   isExampleOpen,
   keepsSpeed,
@@ -80,15 +76,11 @@ export function createActionSender({
   let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
   let guard: ActionGuard | undefined;
   let refusalCount = 0;
-  /** Inputs have the same `group` if the run did not play between them. */
-  const inputs: (UserInput & { readonly group: number })[] = [];
-  /** Holds the inputs that have not been executed yet, keyed by their first action. */
-  const inputOf = new WeakMap<Action, Omit<(typeof inputs)[number], 'at'>>();
-  const actors = new WeakMap<Action, Actor | undefined>();
   const clientActors = new Map<number, Actor | undefined>();
-  let group = 0;
-  const endGroupIfPlaying = () => state().playing && !state().isClockHeld && group++;
+  const endGroupIfPlaying = () => state().playing && !state().isClockHeld && origins.endGroup();
   publisher.subscribe(endGroupIfPlaying);
+
+  const updateHasUserAction = () => update({ hasUserAction: origins.hasInput(pending.unexecuted()) });
 
   function isRefused(actions: readonly Action[]): boolean {
     if (state().limit === undefined && guard?.(actions) !== false) return false;
@@ -104,9 +96,10 @@ export function createActionSender({
   }
 
   function takeBack(actions: readonly Action[]): boolean {
-    const isRemoved = pending.withdraw(actions);
-    if (isRemoved) publish({ waiting: pending.waiting() });
-    return isRemoved;
+    if (!pending.withdraw(actions)) return false;
+    publish({ waiting: pending.waiting() });
+    updateHasUserAction();
+    return true;
   }
 
   function sendOrHold(action: Action, isAutomatic: boolean): void {
@@ -126,38 +119,41 @@ export function createActionSender({
     publish({ waiting: pending.waiting() });
   }
 
+  function perform(actions: readonly Action[], actor?: Actor, isAutomatic = false): boolean {
+    const { atLive, phase } = state();
+    if (!atLive || phase === 'failed' || isRefused(actions)) return false;
+    if (state().playsOnAction && !isAutomatic) play();
+    const input = isAutomatic ? undefined : origins.nextInput();
+    endGroupIfPlaying();
+    for (const action of actions) {
+      const clientActor = action.type === 'call' ? clientActors.get(action.client) : undefined;
+      origins.set(action, { actor: actor ?? clientActor, input: action.type === 'cancel' ? undefined : input });
+    }
+    for (const action of actions) sendOrHold(action, isAutomatic);
+    updateHasUserAction();
+    return true;
+  }
+
   return {
-    perform(actions, actor, isAutomatic = false) {
-      const { atLive, phase } = state();
-      if (!atLive || phase === 'failed' || isRefused(actions)) return false;
-      if (state().playsOnAction && !isAutomatic) play();
-      const own = actions.filter(({ type }) => !isAutomatic && type !== 'cancel' && type !== 'workload');
-      if (own[0] !== undefined) inputOf.set(own[0], { actions: own, group });
-      endGroupIfPlaying();
-      for (const action of actions)
-        actors.set(action, actor ?? (action.type === 'call' ? clientActors.get(action.client) : undefined));
-      for (const action of actions) sendOrHold(action, isAutomatic);
-      if (own.length > 0) update({ hasUserAction: true });
-      return true;
-    },
+    perform,
     pauseUntilAction() {
       trace.pause();
       update({ playsOnAction: true });
     },
-    actorOf: (action) => actors.get(action),
-    setActor: (action, actor) => void actors.set(action, actor),
     trackActors: (targetOf) => (client, actor) => {
       clientActors.set(client, actor);
       return targetOf(client);
     },
-    latestInputs(time) {
-      const last = inputs.findLast(({ at }) => at <= time);
-      return inputs.filter((input) => input.at <= time && (input.group === last?.group || input.at === last?.at));
+    runMethods: {
+      actorOf: (action) => origins.of(action).actor,
+      inputOf: (action) => origins.of(action).input?.id,
+      origins: () => origins.spans(pending.unexecuted()),
+      setGuard(next) {
+        guard = next;
+      },
+      refusalCount: () => refusalCount,
+      takeBack,
     },
-    setGuard(next) {
-      guard = next;
-    },
-    refusalCount: () => refusalCount,
     release() {
       for (const action of [...behindExample.splice(0), ...pending.release()]) send(action);
     },
@@ -166,7 +162,6 @@ export function createActionSender({
       hasActed = true;
       bus.withdrawExamples();
     },
-    takeBack,
     schedule(faults, isNeeded) {
       if (isRefused(faults.map(({ action }) => action))) return false;
       scheduled = [...faults];
@@ -180,17 +175,20 @@ export function createActionSender({
         scheduled.shift();
         if (scheduled.length === 0) update({ scheduledUntil: undefined });
         if (isScheduledNeeded?.(next.action) === false) continue;
-        actors.set(next.action, 'chaos');
+        origins.set(next.action, { actor: 'chaos' });
         pending.trackSent(next.action);
         send(next.action);
       }
     },
     markExecuted(entries) {
-      for (const [action, { at, action: recorded }] of pending.markExecuted(entries)) {
-        actors.set(recorded, actors.get(action));
-        const input = inputOf.get(action);
-        if (input !== undefined) inputs.push({ ...input, at });
-      }
+      const sent = pending.markExecuted(entries);
+      for (const entry of entries) origins.append(entry, sent.get(entry));
+      updateHasUserAction();
+    },
+    restorePending(actions) {
+      for (const action of actions) perform([action]);
+      origins.restorePending();
+      updateHasUserAction();
     },
     waiting: pending.waiting,
     unexecuted: pending.unexecuted,

@@ -16,8 +16,8 @@ export interface PendingActions {
   release(): readonly Action[];
   /** Removes held actions. Returns false, and removes none, if any of them has been released. */
   withdraw(actions: readonly Action[]): boolean;
-  /** Removes the actions that these journal entries record as executed, and returns them with their entries. */
-  markExecuted(entries: readonly JournalEntry[]): ReadonlyMap<Action, JournalEntry>;
+  /** Removes the actions that these journal entries record as executed, and returns them by their entries. */
+  markExecuted(entries: readonly JournalEntry[]): ReadonlyMap<JournalEntry, Action>;
 }
 
 export function createPendingActions(): PendingActions {
@@ -49,10 +49,9 @@ export function createPendingActions(): PendingActions {
         const match = unexecuted.find((other) => !executed.has(other) && isSame(other, entry.action));
         if (match !== undefined) executed.set(match, entry);
       }
-      if (executed.size === 0) return executed;
-      unexecuted = unexecuted.filter((action) => !executed.has(action));
+      if (executed.size > 0) unexecuted = unexecuted.filter((action) => !executed.has(action));
       if (waiting.some((action) => executed.has(action))) waiting = waiting.filter((action) => !executed.has(action));
-      return executed;
+      return new Map([...executed].map(([action, entry]) => [entry, action]));
     },
   };
 }

@@ -11,6 +11,7 @@ import { isNewLine, stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
+import { createActionOrigins } from './actionOrigins.ts';
 import { createActionSender } from './actionSender.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
@@ -91,7 +92,8 @@ export function openPageRun(
   const hasActed = (): boolean => actions.hasActed();
   const { keepsSpeed, ...speedInputs } = createSpeedInputReader({ setup, clock, trace, callers, query: historian.query, hasActed });
   const afterOpening = (act: () => void): void => void opened.then(act);
-  const actions = createActionSender({ clock, bus, trace, afterOpening, isExampleOpen, keepsSpeed, play });
+  const origins = createActionOrigins(setup.origins, setup.pendingActions);
+  const actions = createActionSender({ clock, bus, trace, origins, afterOpening, isExampleOpen, keepsSpeed, play });
   const { release } = actions;
   const perform: typeof actions.perform = (...args) => !isDisposed && actions.perform(...args);
   const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
@@ -110,7 +112,7 @@ export function openPageRun(
     // Reset the playhead, which the user may have moved while the run was opening.
     if (setup.place !== undefined) seekTo(setup.openAt);
     update({ phase: 'ready' });
-    for (const action of setup.pendingActions ?? []) perform([action]);
+    if (!isDisposed) actions.restorePending(setup.pendingActions ?? []);
     if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
     pauseAtMark(-1);
     settleIdle();
@@ -136,6 +138,7 @@ export function openPageRun(
     const resumed = await resumeFromCheckpoint(setup.from, { setup, bus, historian, frameBuilder, history });
     if (resumed === undefined) return false;
     for (const entry of resumed.executed) journal.push(entry);
+    actions.markExecuted(resumed.executed);
     traceHash = resumed.from.hash;
     update({ thrown: resumed.thrown, missing: { until: resumed.from.at, percent: 0 } });
     callers.dispatch(resumed.notifications, recording.live, resumed.executed);
@@ -328,7 +331,7 @@ export function openPageRun(
     goToStep: steps.enqueue,
     step,
     stepBack,
-    ...seekMethods(trace, actions),
+    ...seekMethods(trace, actions, origins),
     setAnnotations: (annotations) => update({ annotations }),
     setSpeed(speed, isTemporary) {
       setSpeed(clock, speed);
@@ -343,11 +346,7 @@ export function openPageRun(
     ...speedInputs.runMethods,
     act: (action) => perform([action], 'script'),
     actAll: (all, actor = 'script') => perform(all, actor),
-    actorOf: actions.actorOf,
-    setActor: actions.setActor,
-    setGuard: actions.setGuard,
-    refusalCount: actions.refusalCount,
-    takeBack: actions.takeBack,
+    ...actions.runMethods,
     schedule(faults, isNeeded) {
       const isAccepted = actions.schedule(faults, isNeeded);
       actions.sendDue(recording.live);

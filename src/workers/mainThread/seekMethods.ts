@@ -1,11 +1,12 @@
 /** The methods of a run that make the playhead jump, so that the page animates none of the changes. */
+import type { ActionOrigins } from './actionOrigins.ts';
 import type { ActionSender } from './actionSender.ts';
 import type { RunPlayback } from './run/playbackInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
 type SeekMethods = Pick<RunPlayback, 'seek' | 'scrub' | 'backToLive' | 'replayLastAction' | 'keepsPlaying'>;
 
-export function seekMethods(trace: TraceBuffer, actions: ActionSender): SeekMethods {
+export function seekMethods(trace: TraceBuffer, actions: ActionSender, origins: ActionOrigins): SeekMethods {
   const { publisher, recording, pause } = trace;
   function jumpTo(time: number): void {
     publisher.markJump();
@@ -27,7 +28,7 @@ export function seekMethods(trace: TraceBuffer, actions: ActionSender): SeekMeth
     },
     replayLastAction() {
       const { playing, isClockHeld } = publisher.state();
-      const isReplaying = trace.replay(actions.latestInputs);
+      const isReplaying = trace.replay(origins.latestInputs);
       // The replay ends the hold, and no call of `play` follows that would send its actions.
       if (isReplaying && playing && isClockHeld) actions.release();
       return isReplaying;

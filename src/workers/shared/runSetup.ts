@@ -20,6 +20,7 @@ import {
   type SimTime,
 } from '../../sim/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
+import type { OriginSpan } from './origin.ts';
 import type { Batch } from './protocol.ts';
 
 export interface RunSetup {
@@ -43,6 +44,8 @@ export interface RunSetup {
   readonly startsPaused?: boolean;
   /** Actions that were pending when the run was saved. */
   readonly pendingActions?: readonly Action[];
+  /** Of the executed actions, followed by the pending ones. Omitted: unknown. */
+  readonly origins?: readonly OriginSpan[] | undefined;
   /** Calls whose console commands will be resumed. */
   readonly resumed?: readonly number[];
   /** A checkpoint of the same run to resume from. If it does not match, the run is replayed from the start. */

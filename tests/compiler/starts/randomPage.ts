@@ -132,6 +132,8 @@ function openPage(run: Run) {
     ...{
       record: () => () => undefined,
       recordIrreversible: ignore,
+      undoFault: ignore,
+      refuseUndo: ignore,
       announce: ignore,
       showToast: ignore,
       showError: ignore,

@@ -85,7 +85,7 @@ test.each([true, false])('a fault has no toast beside an Undo button (%s), but a
   act(() => app.actions.stop(2));
   expect(page.textContent.includes('n2')).toBe(!hasUndo);
   expect(page.querySelector('[data-action="undo"]') === null).toBe(hasUndo);
-  act(() => app.actions.setAnnotations(() => 'Note deleted', []));
+  act(() => app.actions.setAnnotations(['line', 'Note deleted'], []));
   expect(page.querySelector('[data-tone="done"]')?.textContent).toBe(`Note deleted${hasUndo ? '' : ENGLISH.chrome.undo}`);
   act(() => app.actions.refuse('Not now'));
   expect(page.querySelector('[data-tone="refused"]')?.textContent).toBe('Not now');

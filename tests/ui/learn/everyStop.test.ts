@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { DRILLS, INTRO_ID, LESSONS, loadLesson, loadScene, SCENES } from '../../../src/lessons/index.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { isReadOnly } from '../../../src/ui/core/stores/activity.ts';
+import { ORIGINAL_BRANCH } from '../../../src/ui/core/stores/branches.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { stepsOf } from '../../../src/ui/learn/lessons/player/steps.ts';
@@ -44,7 +45,7 @@ function type(app: AppServices): void {
   submit(activateIdle(), COMMAND);
 }
 
-/** Types a command and crashes a member. If that starts a branch, returns to the stop with Undo. */
+/** Types a command and crashes a member. If that starts a branch, which Undo must keep, returns to the stop. */
 async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void> {
   const before = runOf(app);
   await whenStarted(before);
@@ -53,6 +54,7 @@ async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void
   const startsBranch = isReadOnly(activity) || !before.state().atLive;
   const branchCount = branchCountOf(app) + Number(startsBranch);
   const from = before.playhead();
+  const parent = app.branches.getState().tree?.present ?? ORIGINAL_BRANCH;
   const member = before.frame().members.find(({ health }) => health === 'up')?.ordinal;
   let refusalCount = 0;
   const unsubscribe = app.toasts.subscribe(() => (refusalCount += Number(isRefused(app))));
@@ -72,8 +74,10 @@ async function expectSubmittedOnce(app: AppServices, stop: string): Promise<void
   expect([calls + crashes + refusalCount, branchCountOf(app), run.state().phase], stop).toEqual([2, branchCount, 'ready']);
   if (run.state().annotations.challenge === undefined) expect(refusalCount, stop).toBe(0);
   if (!startsBranch) return;
-  app.actions.undo();
-  expect(runOf(app) === before, stop).toBe(true);
+  if (member !== undefined) app.actions.undo();
+  expect(runOf(app) === run, stop).toBe(true);
+  (await app.branches.getState().loadManager())?.switchTo(parent, from);
+  await until(() => runOf(app) === before);
   expect(app.runs.getState().activity, stop).toEqual(activity);
 }
 

@@ -1,10 +1,12 @@
 /** Clears the consoles, the finished cards, the marks and the selection. The run, the list and running programs stay. */
 import type { AppServices } from '../../core/appContext.tsx';
 import { NO_STORE_CHOICES } from '../../core/arrangement/opened.ts';
+import { userStateOf } from '../../core/stores/userState.ts';
 
 export function clearScreen({ arrangement, pageState, runs }: AppServices): void {
   const { run } = runs.getState();
   pageState.getState().prompt?.clearAll();
-  pageState.setState({ clearedAt: new WeakMap([[run, run.playhead()]]), phaseVisit: undefined });
+  userStateOf(run).setState({ clearedAt: run.playhead() });
+  pageState.setState({ phaseVisit: undefined });
   arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: undefined });
 }

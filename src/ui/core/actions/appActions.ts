@@ -4,33 +4,32 @@
  */
 
 import type { Frame } from '../../../view/index.ts';
-import type { Action, Fault, Mark } from '../../../workers/index.ts';
+import type { Action, Fault } from '../../../workers/index.ts';
 import type { ArrangementStore } from '../arrangement/arrangementStore.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { shownAnnotations } from '../run/annotationNavigation.ts';
 import { isReadOnly } from '../stores/activity.ts';
+import type { AwaitingInput, BranchStore } from '../stores/branches.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
+import type { RecentStore } from '../stores/recentRuns.ts';
 import { canAnnotate, type RunStore } from '../stores/runs.ts';
 import type { SettingsStore } from '../stores/settings.ts';
 import type { StageToolStore } from '../stores/stageTool.ts';
-import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
+import type { ToastStore } from '../stores/toasts.ts';
+import { keepBranch } from '../stores/userState.ts';
 import { type ClusterRequests, createClusterRequests } from './clusterRequests.ts';
 import { createDispatcher, type Dispatcher } from './dispatcher.ts';
 import { createFaultActions, type FaultActions, inverseOf } from './faultActions.ts';
 import { type BranchingActions, matchersOf } from './stepAction.ts';
-import { createUndoStack, type UndoStack } from './undoStack.ts';
+import { createUndo, type Undo } from './undo.ts';
 import { updatePage } from './updatePage.ts';
 
 interface AnnotationActions {
   /** Pauses and opens the editor for the annotation at the playhead, or for a new one after the actions that wait for Play. */
   editAnnotation(): void;
-  /** Replaces the run's annotations. */
-  setAnnotations(text: LocalizedText, marks: readonly Mark[]): void;
 }
 
-export interface AppActions extends ClusterRequests, FaultActions, AnnotationActions {
-  /** Shows a toast with Undo after the run was replaced. @param undo returns false if it is not possible */
-  announceReplacement(text: LocalizedText, undo: () => boolean): void;
+export interface AppActions extends ClusterRequests, FaultActions, AnnotationActions, Undo {
   /** Lets Undo repair the faults that `fault LINE` has applied to the frame `before`. */
   recordTypedFaults(line: string, faults: readonly Fault[], before: Frame): void;
   /** Shows why an action is not possible now. */
@@ -39,13 +38,12 @@ export interface AppActions extends ClusterRequests, FaultActions, AnnotationAct
   reportChunkError(): void;
   /** Shows that this browser cannot persist runs. */
   reportStorageUnavailable(): void;
-  /** Undoes the newest action that has not been undone, and says which effects remain. */
-  undo(): void;
-  canUndo(): boolean;
 }
 
 interface AppActionsOptions {
   readonly runs: RunStore;
+  readonly branches: BranchStore;
+  readonly recent: RecentStore;
   readonly toasts: ToastStore;
   readonly pageState: PageStateStore;
   readonly arrangement: ArrangementStore;
@@ -53,19 +51,18 @@ interface AppActionsOptions {
   readonly scheduler: Scheduler;
   readonly stageTool: StageToolStore;
   /** Starts a branch at the playhead and calls `act` in it. */
-  readonly runInNewBranch: (act: () => void) => void;
+  readonly runInNewBranch: (act: () => void, input?: AwaitingInput) => void;
 }
 
 /** The actions always apply to the current run. */
 export function createAppActions(options: AppActionsOptions): AppActions {
   const { runs, toasts, pageState, arrangement, settings, scheduler, stageTool, runInNewBranch } = options;
-  const undoStack = createUndoStack(runs);
   const submit = (lines: string): void => {
     const { prompt } = pageState.getState();
     if (prompt === undefined) dispatcher.showError((messages) => messages.chrome.needsConsole(lines));
     else prompt.submit(lines);
   };
-  const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit });
+  const dispatcher = createDispatcher({ runs, toasts, settings, scheduler, submit });
   const isWritable = () => {
     const { run, activity } = runs.getState();
     return run.state().atLive && !isReadOnly(activity);
@@ -75,22 +72,23 @@ export function createAppActions(options: AppActionsOptions): AppActions {
     ...createFaultActions(dispatcher, stageTool),
   };
   return {
-    ...wrapActions(branching, (name, act, isSameAs) => {
+    ...wrapActions(branching, (name, args, act, isSameAs) => {
       if (name !== 'moveToOtherSide') stageTool.getState().leaveSides();
       const { stepAction, navigateLesson } = pageState.getState();
       const { drawn } = arrangement.getState();
-      if (isWritable()) act();
+      if (isWritable()) {
+        keepBranch(dispatcher.run());
+        act();
+      }
       // A student who has taken over keeps the controls, whatever the lesson would have done next.
       else if (stepAction !== undefined && !drawn.quickActions && isSameAs(stepAction)) navigateLesson('next');
-      else runInNewBranch(act);
+      // A callback cannot be stored.
+      else runInNewBranch(act, args.some((arg) => typeof arg === 'function') ? undefined : { type: 'action', name, args });
     }),
-    ...annotationActions(dispatcher, options, undoStack),
-    announceReplacement(text, undo) {
-      const { previousRun } = runs.getState();
-      dispatcher.showToast(text, previousRun && undoStack.add({ run: previousRun, isReplacement: true, actions: [], undo }));
-    },
+    ...annotationActions(dispatcher, options),
+    ...createUndo(dispatcher, options),
     recordTypedFaults(line, faults, before) {
-      dispatcher.record(() => `fault ${line}`, faults, inverseOf(faults, before), 'meanwhile');
+      dispatcher.record(['line', `fault ${line}`], faults, inverseOf(faults, before), 'meanwhile');
     },
     refuse: (reason) => dispatcher.showError(() => reason),
     reportChunkError: () =>
@@ -101,23 +99,20 @@ export function createAppActions(options: AppActionsOptions): AppActions {
         tone: 'refused',
       }),
     reportStorageUnavailable: () => dispatcher.showError((messages) => messages.persistence.storageUnavailable),
-    undo() {
-      if (!undoStack.undo()) dispatcher.showError((messages) => messages.chrome.nothingToUndo);
-    },
-    canUndo: undoStack.canUndo,
   };
 }
 
 /** Wraps every action, so that `perform` decides when it runs. */
 function wrapActions(
   branching: BranchingActions,
-  perform: (name: string, act: () => void, isSameAs: (other: Action) => boolean) => void,
+  perform: (name: string, args: readonly unknown[], act: () => void, isSameAs: (other: Action) => boolean) => void,
 ): BranchingActions {
   const wrapped = Object.entries(branching).map(([name, action]: [string, (...args: unknown[]) => void]) => [
     name,
     (...args: unknown[]) =>
       perform(
         name,
+        args,
         () => action(...args),
         (other) => Reflect.get(matchersOf(other), name)?.(...args) === true,
       ),
@@ -125,11 +120,7 @@ function wrapActions(
   return Object.fromEntries(wrapped) as BranchingActions; // each wrapper has the signature of its action
 }
 
-function annotationActions(
-  { run, showToast }: Dispatcher,
-  { runs, pageState, arrangement, scheduler }: AppActionsOptions,
-  undoStack: UndoStack,
-): AnnotationActions {
+function annotationActions({ run }: Dispatcher, { runs, pageState, arrangement, scheduler }: AppActionsOptions): AnnotationActions {
   return {
     editAnnotation() {
       if (!canAnnotate(runs.getState())) return;
@@ -149,17 +140,6 @@ function annotationActions(
       void run()
         .whenIdle()
         .then(() => opened !== 'new' && pageState.getState().editedAnnotation === opened && setEditedAnnotation(atPlayhead()));
-    },
-    setAnnotations(text, marks) {
-      const currentRun = run();
-      const { annotations } = currentRun.state();
-      const undo = () => {
-        currentRun.setAnnotations({ ...currentRun.state().annotations, marks: annotations.marks });
-        showToast((messages) => messages.chrome.undone(text(messages)), undefined);
-        return true;
-      };
-      currentRun.setAnnotations({ ...annotations, marks });
-      showToast(text, undoStack.add({ run: currentRun, isReplacement: false, actions: [], undo }));
     },
   };
 }

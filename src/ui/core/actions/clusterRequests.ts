@@ -7,6 +7,7 @@ import { formatHex, type Id64, memberName } from '../../../base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
 import { betterEndpoint, freeSlot, type RequestRequirement, reconfigAllowedAt } from '../../../view/index.ts';
 import { type Action, PAGE_CLIENT, type Run } from '../../../workers/index.ts';
+import { type ActionLabel, textOfLabel } from '../format/actionLabels.ts';
 import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { frameAfterPending } from '../run/frameAfterPending.ts';
@@ -48,7 +49,7 @@ interface RequestDependencies {
   readonly scheduler: Scheduler;
   readonly showError: (text: LocalizedText) => void;
   /** Records a request that cannot be undone because it is in the Raft log. */
-  readonly recordIrreversible: (text: LocalizedText) => void;
+  readonly recordIrreversible: (label: ActionLabel) => void;
   /** Shows a toast. @param before the actions pending earlier */
   readonly announce: (before: readonly Action[], text: LocalizedText, undo: undefined) => void;
 }
@@ -128,13 +129,13 @@ export function createClusterRequests({
   }
 
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
-  function submit(line: string, need: RequestRequirement, text: LocalizedText): void {
+  function submit(line: string, need: RequestRequirement, label: ActionLabel): void {
     const before = run().state().waiting;
     const isForbidden = watchGuard();
     submitToConsole(line, need, (message) => isForbidden() || showRefusal(message.replace(/^Error: /, ''), need));
     if (isForbidden()) return;
-    recordIrreversible(text);
-    announce(before, text, undefined);
+    recordIrreversible(label);
+    announce(before, textOfLabel(label), undefined);
   }
 
   /** The endpoint to try first, regardless of the console's endpoint. */
@@ -188,9 +189,9 @@ export function createClusterRequests({
           showRefusal(reason, need);
         });
       if (isForbidden()) return;
-      const text: LocalizedText = (messages) => messages.chrome.replaced(memberName(member), memberName(slot));
-      recordIrreversible(text);
-      announce(before, text, undefined);
+      const label: ActionLabel = ['replaced', member, slot];
+      recordIrreversible(label);
+      announce(before, textOfLabel(label), undefined);
     });
   }
 
@@ -199,7 +200,7 @@ export function createClusterRequests({
       const line = nextPutLine(run(), pageState.getState().followedKey);
       const isForbidden = watchGuard();
       submitToConsole(line, { type: 'any' });
-      if (!isForbidden()) recordIrreversible(() => line);
+      if (!isForbidden()) recordIrreversible(['line', line]);
     },
     runCommand: (line) => submitToConsole(line, { type: 'any' }),
     send(client, request, onSent, onReply) {
@@ -217,18 +218,14 @@ export function createClusterRequests({
       }
       const to = memberName(slot);
       const line = `member add ${to} --peer-urls=http://${to}:2380${isLearner ? ' --learner' : ''}`;
-      const text: LocalizedText = ({ chrome }) => (isLearner ? chrome.addedLearner(to) : chrome.addedMember(to));
-      whenAccepted({ type: 'add' }, () => submit(line, { type: 'add' }, text));
+      whenAccepted({ type: 'add' }, () => submit(line, { type: 'add' }, [isLearner ? 'addedLearner' : 'addedMember', slot]));
     },
     promote(member) {
-      withId(member, (id) =>
-        submit(`member promote ${id}`, { type: 'any' }, (messages) => messages.chrome.promoted(memberName(member))),
-      );
+      withId(member, (id) => submit(`member promote ${id}`, { type: 'any' }, ['promoted', member]));
     },
     remove(member) {
       const need: RequestRequirement = { type: 'remove', member };
-      const text: LocalizedText = ({ chrome }) => chrome.removed(memberName(member));
-      whenAccepted(need, () => withId(member, (id) => submit(`member remove ${id}`, need, text)));
+      whenAccepted(need, () => withId(member, (id) => submit(`member remove ${id}`, need, ['removed', member])));
     },
     replace(member) {
       const slot = freeSlot(run().frame());
@@ -240,9 +237,7 @@ export function createClusterRequests({
     },
     transferLeadership(member) {
       // etcdctl looks for the leader among its endpoints, and fails if none of them is the leader.
-      withId(member, (id) =>
-        submit(`move-leader ${id}`, { type: 'lead' }, (messages) => messages.chrome.movedLeader(memberName(member))),
-      );
+      withId(member, (id) => submit(`move-leader ${id}`, { type: 'lead' }, ['movedLeader', member]));
     },
   };
 }

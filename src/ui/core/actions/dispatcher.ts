@@ -1,33 +1,35 @@
 /** Dispatches actions to the current run, shows a toast for each, and records its inverse on the undo stack. */
 
-import type { Messages } from '../../../i18n/index.ts';
 import { isDrawnAtOnce } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
+import { type ActionLabel, textOfLabel } from '../format/actionLabels.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import { isManual } from '../run/drill.ts';
 import type { RunStore } from '../stores/runs.ts';
 import type { FirstRunHintId, SettingsStore } from '../stores/settings.ts';
 import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
-import type { UndoStack } from './undoStack.ts';
-
-/** Names the effect that an inverse action cannot reverse. */
-export type UndoCaveat = keyof Messages['chrome']['undoCaveats'];
+import type { FaultStep, UndoCaveat } from '../stores/userState.ts';
+import { addStep, updateSteps } from './undoStack.ts';
 
 export interface Dispatcher {
   /** The current run. */
   readonly run: () => Run;
-  /** Applies `actions` and shows `text` with Undo. Does nothing more if the run rejects one. */
+  /** Applies `actions` and shows `label` with Undo. Does nothing more if the run rejects one. */
   dispatch(
-    text: LocalizedText,
+    label: ActionLabel,
     actions: readonly Action[],
     inverse: readonly Action[],
     caveat: UndoCaveat,
     hintId?: FirstRunHintId,
   ): void;
-  /** Records actions that have been applied, for Undo. @returns a function that undoes them */
-  record(text: LocalizedText, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void;
+  /** Records actions that have been applied together, for Undo. @returns a function that undoes them */
+  record(label: ActionLabel, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void;
+  /** Withdraws the fault if it waits for Play, and otherwise applies its inverse. */
+  undoFault(step: FaultStep): void;
+  /** Says that something cannot be undone, and why. */
+  refuseUndo(label: ActionLabel, caveat: UndoCaveat): void;
   /** Records a request that cannot be undone because it is in the Raft log. */
-  recordIrreversible(text: LocalizedText): void;
+  recordIrreversible(label: ActionLabel): void;
   /** Withdraws actions that are pending while the run is paused. @returns whether any were withdrawn */
   cancelPending(waiting: readonly Action[]): boolean;
   /**
@@ -44,19 +46,18 @@ interface DispatcherDependencies {
   readonly toasts: ToastStore;
   readonly settings: SettingsStore;
   readonly scheduler: Scheduler;
-  readonly undoStack: UndoStack;
   /** Runs lines at an idle prompt. */
   readonly submit: (lines: string) => void;
 }
 
-export function createDispatcher({ runs, toasts, settings, scheduler, undoStack, submit }: DispatcherDependencies): Dispatcher {
+export function createDispatcher({ runs, toasts, settings, scheduler, submit }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
   const show = (text: LocalizedText, undo: (() => void) | undefined, isFault = false) =>
     toasts.getState().show({ text, undo, isFault, isOnUndoStack: true, tone: 'done' });
   const showRefusal = (text: LocalizedText) => toasts.getState().show({ text, undo: undefined, tone: 'refused' });
 
   function act(
-    text: LocalizedText,
+    label: ActionLabel,
     actions: readonly Action[],
     inverse: readonly Action[],
     caveat: UndoCaveat,
@@ -65,30 +66,45 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     const before = run().state().waiting;
     if (!perform(actions)) return;
     if (hintId !== undefined) settings.getState().completeHint(hintId);
-    const takeBack = record(text, actions, inverse, caveat);
-    announce(before, text, inverse.length === 0 ? undefined : takeBack, true);
+    const takeBack = record(label, actions, inverse, caveat);
+    announce(before, textOfLabel(label), inverse.length === 0 ? undefined : takeBack, true);
   }
 
-  function record(text: LocalizedText, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void {
-    const currentRun = run();
-    const undoneText: LocalizedText = (messages) => messages.chrome.undone(text(messages));
-    const undo = () => {
-      // Undo applies at the live edge, wherever the playhead is.
-      if (!currentRun.state().atLive) currentRun.backToLive();
-      const waiting = currentRun.state().waiting;
-      if (currentRun.takeBack(actions)) show(undoneText, undefined);
-      else if (inverse.length === 0) refuse(text, caveat);
-      else if (perform(inverse)) {
-        const withCaveat: LocalizedText = (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`;
-        announce(waiting, withCaveat, undefined, false, (messages) => messages.chrome.undoOnPlay);
-      }
-      return true;
-    };
-    return undoStack.add({ run: currentRun, isReplacement: false, actions, undo });
+  const inputOf = ([first]: readonly Action[]) => first && run().inputOf(first);
+
+  function record(label: ActionLabel, actions: readonly Action[], inverse: readonly Action[], caveat: UndoCaveat): () => void {
+    const recordedIn = run();
+    // No input has the id 0, so Undo skips a step without actions.
+    const step: FaultStep = { type: 'fault', label, input: inputOf(actions) ?? 0, inverse, caveat };
+    addStep(recordedIn, step);
+    return () => run() === recordedIn && undoFault(step);
   }
 
-  function refuse(text: LocalizedText, caveat: UndoCaveat): void {
-    showRefusal((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.undoCaveats[caveat]}`);
+  function undoFault(step: FaultStep): void {
+    const { label, input, inverse, caveat } = step;
+    const undoneText: LocalizedText = (messages) => messages.chrome.undone(textOfLabel(label)(messages));
+    // Undo applies at the live edge, wherever the playhead is.
+    if (!run().state().atLive) run().backToLive();
+    const { waiting } = run().state();
+    let undoneBy: number | undefined;
+    if (cancelPending(waiting.filter((action) => run().inputOf(action) === input))) show(undoneText, undefined);
+    else if (inverse.length === 0) refuseUndo(label, caveat);
+    else if (perform(inverse)) {
+      undoneBy = inputOf(inverse);
+      const withCaveat: LocalizedText = (messages) => `${undoneText(messages)} ${messages.chrome.undoCaveats[caveat]}`;
+      announce(waiting, withCaveat, undefined, false, (messages) => messages.chrome.undoOnPlay);
+    }
+    // A branch that starts between the fault and its inverse can undo the fault again.
+    const remaining = undoneBy === undefined ? [] : [{ ...step, undoneBy }];
+    updateSteps(run(), (steps) => steps.flatMap((each) => (each.type === 'fault' && each.input === input ? remaining : [each])));
+  }
+
+  function cancelPending(waiting: readonly Action[]): boolean {
+    return waiting.length > 0 && run().takeBack(waiting);
+  }
+
+  function refuseUndo(label: ActionLabel, caveat: UndoCaveat): void {
+    showRefusal((messages) => `${messages.chrome.cannotUndo(textOfLabel(label)(messages))} ${messages.chrome.undoCaveats[caveat]}`);
   }
 
   function announce(
@@ -131,18 +147,10 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack,
     run,
     dispatch: act,
     record,
-    recordIrreversible(text) {
-      const undo = () => {
-        refuse(text, 'log');
-        return true;
-      };
-      undoStack.add({ run: run(), isReplacement: false, actions: [], undo });
-    },
-    cancelPending(waiting) {
-      const isWithdrawn = waiting.length > 0 && run().takeBack(waiting);
-      if (isWithdrawn) undoStack.removeActions(waiting);
-      return isWithdrawn;
-    },
+    undoFault,
+    refuseUndo,
+    recordIrreversible: (label) => addStep(run(), { type: 'request', label }),
+    cancelPending,
     announce,
     showToast: show,
     showError: showRefusal,

@@ -3,8 +3,7 @@
  * faults.
  */
 
-import { deepEqual, memberName } from '../../../base/index.ts';
-import { formatAction } from '../../../i18n/index.ts';
+import { deepEqual } from '../../../base/index.ts';
 import {
   areTogether,
   cutState,
@@ -23,6 +22,7 @@ import {
   undoFault,
 } from '../../../view/index.ts';
 import { type Fault, type Links, MIDDLE_LINE, type Run, sitesOf } from '../../../workers/index.ts';
+import { type ActionLabel, textOfLabel } from '../format/actionLabels.ts';
 import { frameAfterPending } from '../run/frameAfterPending.ts';
 import {
   allLinks,
@@ -39,7 +39,8 @@ import { isAlone, movableSides } from '../run/seats.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { StageToolStore, WallPlan } from '../stores/stageTool.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
-import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
+import type { UndoCaveat } from '../stores/userState.ts';
+import type { Dispatcher } from './dispatcher.ts';
 
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */
 export const SLOW_LATENCY = 200_000;
@@ -108,12 +109,12 @@ export interface FaultActions extends MemberActions, LinkActions, WallActions {
 }
 
 interface Injector extends Dispatcher {
-  toastOf(fault: Fault): LocalizedText;
-  /** Applies the faults in order. The toast describes the first, unless `text` is given. */
+  labelOf(fault: Fault): ActionLabel;
+  /** Applies the faults in order. The toast describes the first, unless `label` is given. */
   inject(
     faults: readonly [Fault, ...Fault[]],
     caveat: UndoCaveat,
-    options?: { readonly text?: LocalizedText | undefined; readonly hint?: FirstRunHintId },
+    options?: { readonly label?: ActionLabel | undefined; readonly hint?: FirstRunHintId },
   ): void;
 }
 
@@ -125,20 +126,17 @@ export function inverseOf(faults: readonly Fault[], before: Frame): readonly Fau
 export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolStore): FaultActions {
   const injector: Injector = {
     ...dispatcher,
-    toastOf(fault) {
-      const description = describeFault(fault, dispatcher.run().drawnFrame().faults.rules);
-      return (messages) => formatAction(messages, description).done;
-    },
-    inject(faults, caveat, { text = injector.toastOf(faults[0]), hint } = {}) {
+    labelOf: (fault) => ['fault', describeFault(fault, dispatcher.run().drawnFrame().faults.rules)],
+    inject(faults, caveat, { label = injector.labelOf(faults[0]), hint } = {}) {
       const inverse = inverseOf(faults, dispatcher.run().drawnFrame());
-      dispatcher.dispatch(text, faults, inverse, caveat, hint);
+      dispatcher.dispatch(label, faults, inverse, caveat, hint);
     },
   };
   return {
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
     deliverOnly({ otherCopies, to }) {
       const drops = otherCopies.map((copy): Fault => ({ type: 'dropMessage', ...singleMessageFault(copy) }));
-      dispatcher.dispatch(({ chrome }) => chrome.deliveredOnly(memberName(to)), drops, [], 'messages');
+      dispatcher.dispatch(['deliveredOnly', to], drops, [], 'messages');
     },
     scheduleFaults(schedule, text) {
       if (schedule(dispatcher.run())) dispatcher.showToast(text, undefined);
@@ -149,11 +147,11 @@ export function createFaultActions(dispatcher: Dispatcher, stageTool: StageToolS
   };
 }
 
-function memberActions({ run, inject, toastOf, dispatch }: Injector): MemberActions {
+function memberActions({ run, inject, labelOf, dispatch }: Injector): MemberActions {
   function injectEach(type: 'crash' | 'restart', isTarget: (member: MemberFrame) => boolean, caveat: UndoCaveat): void {
     const targets = frameAfterPending(run()).members.filter(isTarget);
     const [first, ...rest] = targets.map(({ ordinal }): Fault => ({ type, member: ordinal }));
-    if (first !== undefined) inject([first, ...rest], caveat, { text: ({ chrome }) => chrome.doneToAll[type] });
+    if (first !== undefined) inject([first, ...rest], caveat, { label: ['doneToAll', type] });
   }
   return {
     crashAll: () => injectEach('crash', ({ health }) => health === 'up', 'memory'),
@@ -168,9 +166,8 @@ function memberActions({ run, inject, toastOf, dispatch }: Injector): MemberActi
     triggerElectionTimeout(members, stopped = []) {
       const timeout: Fault = { type: 'electionTimeout', members };
       const crashes = stopped.map((member): Fault => ({ type: 'crash', member }));
-      const text = toastOf(timeout);
       dispatch(
-        stopped.length === 0 ? text : (messages) => messages.chrome.afterCrashing(stopped.map(memberName), text(messages)),
+        stopped.length === 0 ? labelOf(timeout) : ['afterCrashing', stopped, describeFault(timeout)],
         [...crashes, timeout],
         crashes.flatMap((crash) => undoFault(crash, run().drawnFrame())),
         'term',
@@ -179,12 +176,13 @@ function memberActions({ run, inject, toastOf, dispatch }: Injector): MemberActi
   };
 }
 
-function linkActions({ run, inject, toastOf, cancelPending, showToast }: Injector): LinkActions {
+function linkActions({ run, inject, labelOf, cancelPending, showToast }: Injector): LinkActions {
   const cut = (links: Links): Fault => ({ type: 'cut', cause: 'hand', links });
   const heal = (links: Links): Fault => ({ type: 'heal', cause: 'all', links });
   const isCutNow = ([from, to]: Links[number]) => isCut(run().drawnFrame(), from, to);
   const cancelPendingOn = (a: number, b: number) => cancelPending(pendingOnLink(run().state().waiting, a, b));
-  const showUndone = (fault: Fault) => showToast((messages) => messages.chrome.undone(toastOf(fault)(messages)), undefined);
+  const showUndone = (fault: Fault) =>
+    showToast((messages) => messages.chrome.undone(textOfLabel(labelOf(fault))(messages)), undefined);
   return {
     cutLink(a, b, oneWay = false) {
       const both = bothWays([[a, b]]);
@@ -206,7 +204,7 @@ function linkActions({ run, inject, toastOf, cancelPending, showToast }: Injecto
     isolate: (member) =>
       inject([{ type: 'cut', cause: `isolate:${member}`, links: linksOf(run().drawnFrame(), member) }], 'messages'),
     rejoin(member) {
-      inject([heal(linksOf(run().drawnFrame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(memberName(member)) });
+      inject([heal(linksOf(run().drawnFrame(), member))], 'since', { label: ['rejoined', member] });
     },
     healAll() {
       const frame = run().drawnFrame();
@@ -215,9 +213,7 @@ function linkActions({ run, inject, toastOf, cancelPending, showToast }: Injecto
         { type: 'healMessages', links: linksWithRules(links, frame.faults.rules) },
         { type: 'slow', links: links.filter(([from, to]) => `${from}>${to}` in frame.faults.latencies) },
       ];
-      inject([heal(links), ...repairs.filter((fault) => fault.links.length > 0)], 'since', {
-        text: ({ chrome }) => chrome.healedAll,
-      });
+      inject([heal(links), ...repairs.filter((fault) => fault.links.length > 0)], 'since', { label: ['healedAll'] });
     },
   };
 }
@@ -246,23 +242,23 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     if (first !== undefined) inject([first, ...rest], 'since');
   }
 
-  function regroup(groups: Groups, text: LocalizedText): void {
+  function regroup(groups: Groups, label: ActionLabel): void {
     if (run().state().waiting.at(-1) === lastMove.at(-1)) cancelPending(lastMove);
     const before = groupsNow();
     if (deepEqual(groups.toSorted(), before.toSorted())) {
-      showToast(text, undefined);
+      showToast(textOfLabel(label), undefined);
       return;
     }
     const faults = [wallBetween(groups), ...removalOf(linksAcross(before))] as const;
     lastMove = faults;
-    inject(faults, 'messages', { text });
+    inject(faults, 'messages', { label });
   }
 
   function joinGroup(member: number, host: number): void {
     const before = groupsNow();
     if (areTogether(before, member, host)) return;
     const groups = withMemberMoved(before, member, host);
-    const move = (): void => regroup(groups, ({ chrome }) => chrome.movedToOtherSide(memberName(member)));
+    const move = (): void => regroup(groups, ['movedToOtherSide', member]);
     if (groups.length === 1) removeWall(linksAcross(before));
     // Only two sides have move buttons, which must stay in place between presses.
     else if (before.length === 2) stageTool.getState().continueMoves(run(), move);
@@ -279,7 +275,7 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     }
     const open = links.filter(([from, to]) => !isCut(frame, from, to));
     inject([{ type: 'cut', cause: 'hand', links: open }], 'messages', {
-      text: crossed.length === 1 ? undefined : ({ chrome }) => chrome.cutLinks(crossed.length),
+      label: crossed.length === 1 ? undefined : ['cutLinks', crossed.length],
     });
   }
 
@@ -304,7 +300,7 @@ function wallActions(injector: Injector, stageTool: StageToolStore): WallActions
     removeWall,
     moveWall(links, plan) {
       // Cut before healing, so that no message slips through on links that both walls cross.
-      inject([newWall(plan), ...removalOf(links)], 'messages', { text: ({ chrome }) => chrome.partitionMoved });
+      inject([newWall(plan), ...removalOf(links)], 'messages', { label: ['partitionMoved'] });
     },
   };
 }

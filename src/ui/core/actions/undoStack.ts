@@ -1,57 +1,34 @@
-/** The undo stack, shared by the Undo buttons and Ctrl+Z. */
-import type { Action, Run } from '../../../workers/index.ts';
-import type { RunStore } from '../stores/runs.ts';
+/** The undo stack of a run, shared by the Undo buttons and Ctrl+Z. A new branch inherits the faults from before its fork. */
+import type { OriginSpan, Run } from '../../../workers/index.ts';
+import { type UndoStep, userStateOf } from '../stores/userState.ts';
 
-interface UndoEntry {
-  /**
-   * The run that was acted on, or that was replaced. The entry applies while that run is the current one, or the previous one of
-   * the run that replaced it.
-   */
-  readonly run: Run;
-  readonly isReplacement: boolean;
-  readonly actions: readonly Action[];
-  /** Undoes it and shows a toast. @returns false if that is not possible now; the entry then stays */
-  readonly undo: () => boolean;
+/** Older steps are dropped, because autosave writes the whole stack each time. */
+const MAX_STEPS = 200;
+
+export function updateSteps(run: Run, update: (steps: readonly UndoStep[]) => readonly UndoStep[]): void {
+  userStateOf(run).setState(({ undoSteps }) => ({ undoSteps: update(undoSteps) }));
 }
 
-export interface UndoStack {
-  /** @returns a function that undoes this entry, whatever was done since */
-  add(entry: UndoEntry): () => void;
-  /** Drops the entries of pending actions that were cancelled. */
-  removeActions(actions: readonly Action[]): void;
-  /** Undoes the newest applicable entry. @returns whether there was one */
-  undo(): boolean;
-  canUndo(): boolean;
+export function addStep(run: Run, step: UndoStep): void {
+  updateSteps(run, (steps) => [...steps, step].slice(-MAX_STEPS));
 }
 
-export function createUndoStack(runs: RunStore): UndoStack {
-  let entries: readonly UndoEntry[] = [];
-  const addedIn = new WeakMap<UndoEntry, Run>();
-  const undoEntry = (entry: UndoEntry) => {
-    if (entry.undo()) entries = entries.filter((other) => other !== entry);
-  };
-  function newestEntry(): UndoEntry | undefined {
-    const { run, previousRun } = runs.getState();
-    return entries.findLast((entry) =>
-      entry.isReplacement ? entry.run === previousRun && addedIn.get(entry) === run : entry.run === run,
-    );
-  }
-  return {
-    add(entry) {
-      const { run, previousRun } = runs.getState();
-      // Drop the entries of disposed runs, so that those can be garbage collected.
-      entries = [...entries.filter((old) => old.run === run || old.run === previousRun), entry];
-      addedIn.set(entry, run);
-      return () => undoEntry(entry);
-    },
-    removeActions(actions) {
-      entries = entries.filter((entry) => !entry.actions.some((action) => actions.includes(action)));
-    },
-    undo() {
-      const newest = newestEntry();
-      if (newest !== undefined) undoEntry(newest);
-      return newest !== undefined;
-    },
-    canUndo: () => newestEntry() !== undefined,
-  };
+export function removeStep(run: Run, step: UndoStep): void {
+  updateSteps(run, (steps) => steps.filter((other) => other !== step));
+}
+
+/** The steps of a run whose actions have these origins. A fault or an Undo that was withdrawn, or left out of a branch, is gone. */
+export function stepsWithin(steps: readonly UndoStep[], origins: readonly OriginSpan[]): readonly UndoStep[] {
+  const inputs = new Set(origins.flatMap(({ origin }) => origin.input?.id ?? []));
+  return steps.flatMap((step): UndoStep | readonly [] => {
+    if (step.type !== 'fault') return step;
+    if (!inputs.has(step.input)) return [];
+    return step.undoneBy === undefined || inputs.has(step.undoneBy) ? step : { ...step, undoneBy: undefined };
+  });
+}
+
+/** The newest step that has not been undone. */
+export function newestStep(run: Run): UndoStep | undefined {
+  const steps = stepsWithin(userStateOf(run).getState().undoSteps, run.origins());
+  return steps.findLast((step) => step.type !== 'fault' || step.undoneBy === undefined);
 }

@@ -8,6 +8,7 @@ import {
   type SessionLine,
   type SessionState,
   type SharedFiles,
+  type Shell,
   wantsSecret,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
@@ -59,6 +60,11 @@ export function withoutPasswords(tab: ConsoleTab): ConsoleTab {
   const copy = copiesWithoutPasswords.get(tab) ?? { ...tab, session: { ...session, input, queue } };
   copiesWithoutPasswords.set(tab, copy);
   return copy;
+}
+
+/** Whether a text that is entered in this shell may be stored, because it holds no password. */
+export function isStorableLine(shell: Shell, text: string): boolean {
+  return !wantsSecret(shell.state()) && shell.shownText(text) === text;
 }
 
 /** A line's time and revision would refer to the wrong run. */

@@ -6,20 +6,21 @@ import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { download } from '../files/downloadFile.ts';
 import { type FaultPrompt, loadFaultCommand } from '../run/faultCommand.ts';
 import { withoutPasswords } from './carriedSessions.ts';
+import type { EnteredLine } from './consoleState.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 import { createProgramsInView } from './programsInView.ts';
 
 export interface ConsoleRegistry {
   /** Always returns the same store for a run. */
   storeFor(run: Run): ConsoleStore;
-  /** The sessions as they may be stored, without passwords. Undefined: the run has no store yet. */
+  /** The sessions as they may be stored, without passwords. Undefined: they do not exist yet, or have not resumed. */
   sessionsOf(run: Run): Omit<Sessions, 'open'> | undefined;
   /** Sets the language of `--help` and of notices. */
   setMessages(messages: Messages, language: Language): void;
 }
 
 interface ConsoleRegistryOptions
-  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint'> {
+  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint' | 'onSubmit'> {
   readonly followKey: (key: string) => void;
   readonly onFaultsInjected?: FaultPrompt['onInjected'];
   readonly wake: () => void;
@@ -28,7 +29,7 @@ interface ConsoleRegistryOptions
   /** Whether commands in a run start a branch even at the live edge. */
   readonly isReadOnly: (run: Run) => boolean;
   /** Starts a branch at the playhead and calls `act` with its run. */
-  readonly runInNewBranch: (act: (run: Run) => void) => void;
+  readonly runInNewBranch: (act: (run: Run) => void, line?: EnteredLine) => void;
   /** Offers to start a cluster from a snapshot that a command has restored. */
   readonly offerRestore: (file: File, flags: RestoreFlags) => void;
   /** Replaces the cluster with the single member that `etcd` starts. */
@@ -64,7 +65,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file, flags) => options.offerRestore(new File([octetsOf(file)], name), flags),
-        runInNewBranch: (act) => options.runInNewBranch((next) => act(storeFor(next).getState())),
+        runInNewBranch: (act, line) => options.runInNewBranch((next) => act(storeFor(next).getState()), line),
         firstClient: 1,
       };
       store = createConsoles(run, storeOptions, options.initialSessions(run));
@@ -77,7 +78,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
     storeFor,
     sessionsOf(run) {
       const state = consoles.get(run)?.getState();
-      return state && { ...state, tabs: state.tabs.map(withoutPasswords) };
+      return state?.hasResumed ? { ...state, tabs: state.tabs.map(withoutPasswords) } : undefined;
     },
     setMessages(nextMessages, nextLanguage) {
       messages = nextMessages;

@@ -21,8 +21,16 @@ export interface ConsoleTab {
   readonly hasShellData?: boolean;
 }
 
+/** A session as it was just before it was closed. A branch that starts while one of its commands ran opens it again. */
+export interface ClosedSession extends ConsoleTab {
+  /** Virtual µs. */
+  readonly closedAt: number;
+}
+
 export interface Consoles {
   readonly tabs: readonly ConsoleTab[];
+  /** In the order of closing. */
+  readonly closed: readonly ClosedSession[];
   /** Client number of the session that takes input. Its pane always shows it. */
   readonly active: number;
   /** One pane, or two from left to right. */
@@ -33,10 +41,12 @@ export interface Consoles {
   readonly sides: readonly number[];
   /** The session whose entered write waits for its side to elect a leader. */
   readonly postponed: { readonly client: number } | undefined;
+  /** False until stored sessions have resumed their commands, which meanwhile wait in the queues without their calls. */
+  readonly hasResumed: boolean;
   shell(client: number): MultilineShell | undefined;
   /** Adds and activates a session with the same endpoint and in the same pane as the active one, unless `activate` moves it. */
   add(): void;
-  /** Closes a session and ends its command. The last session cannot be closed. */
+  /** Closes a session and ends its command, which in the past starts a branch. The last session cannot be closed. */
   close(client: number): void;
   /** Shows a session. A program that it would hide, such as a watch, stays in view beside it if there is room. */
   activate(client: number): void;
@@ -72,6 +82,20 @@ export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'files'> {
   readonly open: boolean | undefined;
   /** Missing in files, links, and records of release 7237d82 and earlier. */
   readonly panes?: readonly Pane[] | undefined;
+  /** This and `sides` are missing in files, links, and records of release 0.12.0 and earlier. */
+  readonly closed?: Consoles['closed'] | undefined;
+  readonly sides?: Consoles['sides'] | undefined;
+}
+
+/** A text that was entered in a session. */
+export interface EnteredLine {
+  readonly client: number;
+  readonly text: string;
 }
 
 export type ConsoleStore = StoreApi<Consoles>;
+
+/** The open sessions and the closed ones. */
+export function allSessionsOf(sessions: Sessions | undefined): readonly ConsoleTab[] {
+  return [...(sessions?.tabs ?? []), ...(sessions?.closed ?? [])];
+}

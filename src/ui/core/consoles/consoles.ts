@@ -7,25 +7,23 @@ import {
   commandAt,
   createShell,
   diagnoseHint,
-  type HelpKey,
-  type Hint,
   hintWithoutConsole,
   keyOfLine,
-  type MemberStart,
   type MultilineShell,
   queueAsPaste,
   requeueRunningCommand,
-  type ShellOptions,
   wantsInput,
   withMultilineInput,
 } from '../../../console/index.ts';
-import { BACKUP_FILE, type Island, type ManualOperation, memberAddHints, procedureHint } from '../../../view/index.ts';
+import { BACKUP_FILE, type Island, memberAddHints, procedureHint } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import { manualOperationOf } from '../run/manualOperation.ts';
 import { endpointOn, isOnSameSide, opposingSides } from '../run/partitionSides.ts';
-import { openScripts, withShellNotice } from './carriedSessions.ts';
+import { isStorableLine, openScripts, withShellNotice } from './carriedSessions.ts';
+import { withClosed } from './closedSessions.ts';
+import type { ConsoleOptions } from './consoleOptions.ts';
 import {
   initialPanes,
   isBlocked,
@@ -37,9 +35,8 @@ import {
   withSession,
   withShown,
 } from './consolePanes.ts';
-import type { ConsoleStore, Consoles, ConsoleTab, Sessions } from './consoleState.ts';
+import { allSessionsOf, type ConsoleStore, type Consoles, type ConsoleTab, type Sessions } from './consoleState.ts';
 import { initialMembers, memberOfNamedClient } from './namedClients.ts';
-import type { ProgramsInView } from './programsInView.ts';
 import { resumeSessions } from './resumeSessions.ts';
 import { isErrorLine, unreadError } from './sessionLines.ts';
 import { endpointsOf, exportedMember, isCustomized, otherMember } from './sessionMembers.ts';
@@ -52,46 +49,7 @@ import {
   submitTyped,
 } from './sideConsoles.ts';
 
-export type { ConsoleStore, Consoles, ConsoleTab, Sessions };
-
-export interface ConsoleOptions {
-  /** Whether the console is expanded. */
-  readonly isOpen: () => boolean;
-  readonly setOpen: (open: boolean) => void;
-  /** Called when a typed command puts, gets or deletes a key. */
-  readonly followKey: (key: string) => void;
-  /** Wakes the frame scheduler. */
-  readonly wake: () => void;
-  /** Descriptions for `--help`, in the current language. */
-  readonly helpText: (key: HelpKey) => string;
-  /** The notice for a restored session whose shell has lost its files and functions, in the current language. */
-  readonly shellResetText: () => string;
-  /** See {@link ShellOptions}; in the current language. */
-  readonly describeOmitted?: (count: number) => string;
-  /** Downloads a file that a command wrote. `data` has one byte per character. */
-  readonly save: (name: string, data: string) => void;
-  /** For `etcdutl`; see {@link ShellOptions}. */
-  readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
-  readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
-  /** For `etcd`. @param client the session that it was typed in */
-  readonly startMember?: (start: MemberStart, consoles: Consoles, client: number) => void;
-  /** For `fault`. */
-  readonly loadFaults?: (manual: ManualOperation | undefined) => ReturnType<NonNullable<ShellOptions['loadFaults']>>;
-  /** Removes the advice that a challenge forbids. */
-  readonly restrictHint?: (hint: Hint) => Hint;
-  /** Whether commands start a branch even at the live edge. Default: false. */
-  readonly isReadOnly?: (run: Run) => boolean;
-  /** Advances the lesson if this line is its next action. @returns whether it is */
-  readonly offerToLesson?: (line: string) => boolean;
-  /** Whether the console can draw two panes. If not, only the active session is visible. */
-  readonly canSplit: () => boolean;
-  /** Shared by a run's branches. Undefined: the console never splits by itself. */
-  readonly programsInView?: ProgramsInView;
-  /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
-  readonly runInNewBranch: (act: (consoles: Consoles) => void) => void;
-  /** The first client number for sessions; lower ones belong to the initial journal. */
-  readonly firstClient: number;
-}
+export type { ConsoleOptions, ConsoleStore, Consoles, ConsoleTab, Sessions };
 
 /**
  * Creates the run's first sessions.
@@ -100,7 +58,7 @@ export interface ConsoleOptions {
  */
 export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessions): ConsoleStore {
   const shells = new Map<number, MultilineShell>();
-  let next = (stored?.tabs ?? []).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
+  let next = allSessionsOf(stored).reduce((after, { client }) => Math.max(after, client + 1), options.firstClient);
 
   const isWritable = () => run.state().atLive && options.isReadOnly?.(run) !== true;
 
@@ -246,13 +204,19 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       panes:
         stored === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(stored.tabs, active, stored.panes),
       files: stored?.files,
-      sides: [],
+      closed: stored?.closed ?? [],
+      sides: stored?.sides ?? [],
+      hasResumed: stored === undefined,
       postponed: undefined,
       shell: (client) => shells.get(client),
       add: () => get().activate(append(tabOf(get().active)?.member ?? 1).client),
       close: (client) => {
         const { tabs, active } = get();
-        if (tabOf(client) === undefined || tabs.length === 1) return;
+        const tab = tabOf(client);
+        if (tab === undefined || tabs.length === 1) return;
+        // In the past, the run would refuse to cancel the command's calls.
+        if (!isIdle(tab) && !isWritable()) return options.runInNewBranch((consoles) => consoles.close(client));
+        set({ closed: withClosed(get().closed, tab, run.live()) });
         shells.get(client)?.end();
         shells.delete(client);
         const side = get().panes.findIndex(({ shown }) => shown === client);
@@ -336,12 +300,17 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       },
       markSeen: () => visibleClients().forEach(markSeen),
       submit: (client, text) => {
+        const shell = shells.get(client);
+        if (shell === undefined) return;
         const key = followedKeyOf(text);
         if (key !== undefined) options.followKey(key);
-        if (isWritable()) shells.get(client)?.submit(text);
-        else {
-          shells.get(client)?.edit('');
-          if (!options.offerToLesson?.(text)) options.runInNewBranch((consoles) => consoles.submit(client, text));
+        if (isWritable()) {
+          options.onSubmit?.(run);
+          whenResumed(() => shell.submit(text));
+        } else {
+          const line = isStorableLine(shell, text) ? { client, text } : undefined;
+          shell.edit('');
+          if (!options.offerToLesson?.(text)) options.runInNewBranch((consoles) => consoles.submit(client, text), line);
         }
         options.wake();
       },
@@ -358,8 +327,18 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   };
   followNamedClients();
   run.subscribe(followNamedClients);
-  if (stored !== undefined)
-    void run.whenIdle().then(() => resumeSessions(run, stored.tabs, store.getState(), options.shellResetText));
+  function resume(): void {
+    if (stored === undefined || store.getState().hasResumed) return;
+    resumeSessions(run, stored.tabs, store.getState(), options.shellResetText);
+    store.setState({ hasResumed: true });
+  }
+  /** A line that came earlier would start its session's stored command anew. */
+  function whenResumed(act: () => void): void {
+    if (run.state().phase !== 'starting') resume();
+    if (store.getState().hasResumed) act();
+    else void run.whenIdle().then(act);
+  }
+  void run.whenIdle().then(resume);
   return store;
 }
 

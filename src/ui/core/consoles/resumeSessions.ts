@@ -1,5 +1,12 @@
 /** Continues the programs of stored sessions after a branch or a reload, and reports those that cannot be continued. */
-import { endedLineOf, endRunningCommand, linesOfRunningJobs, type SessionLine, type Shell } from '../../../console/index.ts';
+import {
+  endedLineOf,
+  endRunningCommand,
+  linesOfRunningJobs,
+  type SessionLine,
+  type SessionState,
+  type Shell,
+} from '../../../console/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { withShellNotice } from './carriedSessions.ts';
 import type { Consoles, ConsoleTab } from './consoleState.ts';
@@ -27,9 +34,22 @@ function resumeCommand(run: Run, tab: ConsoleTab, shell: Shell, shellResetText: 
     shell.replaceSession(withShellNotice(endRunningCommand(tab.session, run.live()), tab, shellResetText));
     return;
   }
+  // A run file has no lines of the command either.
+  const isCleared = running.since > 0 && !lines.some(({ kind, command }) => kind === 'echo' && command === running.command);
+  if (isCleared) {
+    shell.replaceSession(withoutClearedOutput(withShellNotice(tab.session, tab, shellResetText), shell.state(), run.openAt));
+    return;
+  }
   // Resuming replaces the command's lines, so its `notRun` hints are added again.
   for (const line of lines.filter(({ command }) => command === running.command))
     if (line.kind === 'hint' && line.hint.code === 'notRun') shell.reportNotRun(line.hint.commands);
+}
+
+/** The stored lines, followed by those that the resumed command has printed since the time `storedAt`. */
+function withoutClearedOutput(stored: SessionState, resumed: SessionState, storedAt: number): SessionState {
+  const knownUntil = Math.max(storedAt - 1, stored.running?.since ?? 0, stored.lines.at(-1)?.at ?? 0);
+  const newer = resumed.lines.filter(({ at }) => at > knownUntil).map((line, i) => ({ ...line, number: stored.nextLine + i }));
+  return { ...resumed, lines: [...stored.lines, ...newer], nextLine: stored.nextLine + newer.length };
 }
 
 /** Background jobs ended with the old shell. Their open calls, such as a watch, would stay on the stage. */

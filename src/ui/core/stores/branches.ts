@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Messages } from '../../../i18n/index.ts';
 import type { ActionDescription } from '../../../view/index.ts';
 import type { ExampleCalls, Mark, Run, SavedRun } from '../../../workers/index.ts';
+import type { EnteredLine } from '../consoles/consoleState.ts';
 import type { SerializedRun } from './serializedRun.ts';
 
 /** The id of the branch that a run began as. In a lesson it is the lesson's own, and no branch of the student's ever has it. */
@@ -48,8 +49,11 @@ export interface SerializedTree {
 }
 
 export interface BranchManager {
-  /** Starts a branch at the playhead. @param act called once the new branch is current */
-  startBranch(act?: () => void): void;
+  /**
+   * Starts a branch at the playhead. Resolves when `act` has been called, or never will be.
+   * @param act called once the new branch is current
+   */
+  startBranch(act?: () => void): Promise<void>;
   /** Makes a branch current, paused. @param at virtual µs; omitted: its end */
   switchTo(id: number, at?: number): void;
   /** Shows the current run and this branch side by side. @param names the display names of both */
@@ -74,6 +78,12 @@ interface PendingBranch {
   readonly cancel: () => void;
 }
 
+/** A line or an action that waits for its branch. Autosave stores it, so that a reload in the meantime does not drop it. */
+export type AwaitingInput =
+  | ({ readonly type: 'line' } & EnteredLine)
+  /** A call of one of `AppActions`. */
+  | { readonly type: 'action'; readonly name: string; readonly args: readonly unknown[] };
+
 /** One side of a comparison. */
 export interface ComparedRun {
   readonly name: (messages: Messages) => string;
@@ -90,6 +100,10 @@ export interface Branches {
   /** The annotations of each branch when it was last left, by id. */
   readonly marksByBranch: ReadonlyMap<number, readonly Mark[]>;
   readonly pending: PendingBranch | undefined;
+  /** In the order of their arrival. */
+  readonly awaiting: readonly AwaitingInput[];
+  /** Returns a function that deletes the current branch and shows the one before it, if the user loses only its first action. */
+  readonly branchUndo: () => (() => void) | undefined;
   /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
   readonly loadManager: () => Promise<BranchManager | undefined>;
 }
@@ -101,6 +115,8 @@ export function createBranches(): BranchStore {
     tree: undefined,
     marksByBranch: new Map(),
     pending: undefined,
+    awaiting: [],
+    branchUndo: () => undefined,
     loadManager: async () => undefined,
   }));
 }

@@ -29,6 +29,8 @@ export interface PromptHandle {
    * @param onFailed gets the last line on stderr if it fails
    */
   submit(line: string, onFailed?: (error: string) => void): void;
+  /** Enters a text in a certain session, even a busy one. */
+  readonly submitIn?: (client: number, text: string) => void;
   /** Does `clear` in every console. Their programs run on. */
   clearAll(): void;
   /** Writes a line into the prompt of an idle session, preferably this one. See `fillPrompt`. */
@@ -61,8 +63,6 @@ export interface PageState {
   /** The subject of the tutorial's row that was opened last. */
   readonly tutorialSubject: RowView | undefined;
   readonly exampleCalls?: ExampleCallsByRun;
-  /** The virtual time at which the user last cleared the screen. Weak, so that it keeps no replaced run alive. */
-  readonly clearedAt?: WeakMap<Run, number>;
   /** The phase that the user chose last. */
   readonly phaseVisit?: (PhaseVisit & { readonly run: WeakRef<Run> }) | undefined;
   /** The steps to recover a cluster are shown. */

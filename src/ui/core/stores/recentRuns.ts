@@ -52,6 +52,8 @@ export interface RecentActions {
    * @param onMissing called if it is not stored; by default, a toast says so
    */
   revisit(id: string, signal: AbortSignal, onMissing?: () => Promise<void>): Promise<void>;
+  /** Undo of a replacement after a reload. @param onMissing called if the replaced run held no work, and so was not stored */
+  returnToReplaced(id: string, onMissing: () => void): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
   returnFromGuidedRuns(signal: AbortSignal): Promise<void>;
 }

@@ -1,6 +1,15 @@
 /** The serialized form of a run, shared by autosave, branches and recent runs. */
-import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../../workers/index.ts';
+import type {
+  Action,
+  Checkpoint,
+  ExampleCalls,
+  JournalEntry,
+  OriginSpan,
+  RunAnnotations,
+  Scenario,
+} from '../../../workers/index.ts';
 import type { Sessions } from '../consoles/consoles.ts';
+import type { UserState } from './userState.ts';
 
 /** Stored in IndexedDB as it is. Times are virtual µs. */
 export interface SerializedRun {
@@ -11,6 +20,9 @@ export interface SerializedRun {
   readonly isPlaying: boolean;
   /** Actions that were accepted and have not run yet. */
   readonly undone: readonly Action[];
+  /** Of `journal`, followed by `undone`. This and `userState` are missing in records of release 0.12.0 and earlier. */
+  readonly origins?: readonly OriginSpan[] | undefined;
+  readonly userState?: UserState | undefined;
   readonly examples: ExampleCalls;
   readonly about: RunAnnotations;
   readonly sessions: Sessions | undefined;

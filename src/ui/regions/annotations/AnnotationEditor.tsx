@@ -58,19 +58,18 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const save = () => {
     const written = annotationFromDraft(draft, at);
     if (typeof written === 'string') return setError(written);
-    const clock = formatClock(at);
     const before = mark === 'new' ? undefined : mark;
     const show = opensStore === openedStore ? view : opensStore ? ({ view: 'store' } as const) : undefined;
     const kept = before?.type === written.type ? before : { of: before?.of, draw: before?.draw };
     actions.setAnnotations(
-      (allMessages) => allMessages.annotations[before === undefined ? 'saved' : 'changed'](clock),
+      ['annotation', before === undefined ? 'saved' : 'changed', at],
       withAnnotation(marks, { ...kept, ...written, show }, before),
     );
     close();
   };
   const remove = () => {
     actions.setAnnotations(
-      (allMessages) => allMessages.annotations.removed(formatClock(at)),
+      ['annotation', 'removed', at],
       marks.filter((other) => other !== mark),
     );
     close();

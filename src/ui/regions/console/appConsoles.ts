@@ -7,6 +7,7 @@ import { allows } from '../../core/arrangement/disclose.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/consoles/consoleRegistry.ts';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { isReadOnly } from '../../core/stores/activity.ts';
+import { keepBranch } from '../../core/stores/userState.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 import { announceOutput } from './announcements/announceOutput.ts';
 import { restrictHint } from './challengeHints.ts';
@@ -30,7 +31,8 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
         restrictHint: (hint) => restrictHint(hint, pageState.getState().challengeActions),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
-        runInNewBranch: (act) => app.runInNewBranch(() => act(runs.getState().run)),
+        runInNewBranch: (act, line) => app.runInNewBranch(() => act(runs.getState().run), line && { type: 'line', ...line }),
+        onSubmit: keepBranch,
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (start, consoles, client) => startMember(app, start, consoles, client),
         onCreate: (store, run, currentMessages) =>

@@ -49,14 +49,12 @@ export async function sendEarlier(
   const { run } = runs.getState();
   const manager = await branches.getState().loadManager();
   if (manager === undefined || runs.getState().run !== run || branches.getState().pending !== undefined) return;
-  const { sides } = storeFor(run).getState();
   run.seek(sendAt);
   // A branch plays if its parent did.
   run.play();
-  manager.startBranch(() => {
+  void manager.startBranch(() => {
     run.backToLive();
     const store = storeFor(runs.getState().run);
-    store.setState({ sides });
     store.getState().activate(client);
     submitTyped(runs.getState().run, store, client, line, !arrangement.getState().isPhone);
   });

@@ -15,6 +15,7 @@ export function usePromptHandle(store: ConsoleStore, focusInput: (() => void) | 
     const isSplit = () => arrangement.getState().isConsoleOpen && store.getState().panes.length > 1;
     const commands = {
       focus: () => focusInput?.(),
+      submitIn: store.getState().submit,
       clearAll: () => {
         for (const { client } of store.getState().tabs) store.getState().shell(client)?.clear();
       },

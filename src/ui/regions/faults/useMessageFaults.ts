@@ -73,7 +73,7 @@ async function actInFlight(app: AppServices, message: MessageDetails, timeOf: ty
     return;
   }
   const manager = await app.branches.getState().loadManager();
-  manager?.startBranch(() => {
+  await manager?.startBranch(() => {
     if (wasPlaying) app.runs.getState().run.play();
     act();
     // A new run clears the selection, but the message has the same id in the branch.

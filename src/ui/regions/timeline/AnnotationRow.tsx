@@ -73,12 +73,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
     });
   };
   const move = (mark: Mark, to: number) => {
-    const before = formatClock(mark.at);
-    const after = formatClock(to);
-    actions.setAnnotations(
-      (messages) => messages.annotations.moved(before, after),
-      withAnnotation(marks, { ...mark, at: to }, mark),
-    );
+    actions.setAnnotations(['movedAnnotation', mark.at, to], withAnnotation(marks, { ...mark, at: to }, mark));
   };
 
   return (

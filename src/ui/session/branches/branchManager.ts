@@ -18,14 +18,15 @@ import {
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import type { LocalizedText } from '../../core/stores/toasts.ts';
+import { userStateOf } from '../../core/stores/userState.ts';
 import { writeTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, type OpenedRun, reopenRun, sourceOf } from '../../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
 import { showBranch } from '../replaceRun.ts';
-import { type Actors, actorsOf, restoreActors } from './branchActors.ts';
 import { differenceOf } from './branchDifference.ts';
-import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
+import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch, withNamesOf } from './branchTree.ts';
+import { returnTargetOf, withoutFork } from './branchUndo.ts';
 import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } from './serializeBranch.ts';
 
 /** Up to this time, replaying is as fast as resuming from a checkpoint. Virtual µs. */
@@ -42,10 +43,9 @@ export function createBranchManager(app: AppServices): BranchManager {
   const { actions, branches, runs, toasts } = app;
   /** The branch of each run, including the previous run. */
   const branchOfRun = new WeakMap<Run, { readonly branchSet: BranchSet; readonly id: number }>();
-  /** Who performed the actions of each branch that was left. The serialized run does not say. */
-  const actorsOfLeft = new WeakMap<SerializedRun, Actors>();
   /** Actions requested while a new branch is replaying. */
   let queued: (() => void)[] = [];
+  let forking: Promise<void> | undefined;
 
   function branchSetOf(run: Run): BranchSet {
     const known = branchOfRun.get(run)?.branchSet;
@@ -68,9 +68,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     if (left !== undefined && hasReplayed(old)) {
       const { branchSet, id } = left;
       branchSet.tree = updateBranch(branchSet.tree, id, { end: old.live() });
-      const serialized = serializeBranch(old, app.sessions(old));
-      branchSet.left.set(id, serialized);
-      actorsOfLeft.set(serialized, actorsOf(old));
+      branchSet.left.set(id, serializeBranch(old, app.sessions(old)));
     }
     if (currentBranch !== undefined) {
       const { branchSet, id } = currentBranch;
@@ -106,22 +104,40 @@ export function createBranchManager(app: AppServices): BranchManager {
     showBranch(app, run, tree.present === ORIGINAL_BRANCH);
   }
 
-  /** Shows a toast whose Undo restores the previous run and its tree. Undoing that returns to this branch. */
-  function announce(text: LocalizedText, branchSet: BranchSet, previousRun: Run, tree: BranchTree): void {
-    actions.announceReplacement(text, () => {
-      if (runs.getState().previousRun !== previousRun) return false;
-      const now = { run: runs.getState().run, tree: branchSet.tree };
-      makeCurrent(previousRun, branchSet, tree);
-      const isInLesson = isReadOnly(runs.getState().activity);
-      announce(
-        ({ persistence }) => (isInLesson ? persistence.returnedToLesson : persistence.returnedToBranch),
-        branchSet,
-        now.run,
-        now.tree,
-      );
-      return true;
+  /** The previous run, if it is this branch. It needs no replay. */
+  function runInMemory(branchSet: BranchSet, id: number): Run | undefined {
+    const { previousRun } = runs.getState();
+    const branch = previousRun && branchOfRun.get(previousRun);
+    return branch?.branchSet === branchSet && branch.id === id ? previousRun : undefined;
+  }
+
+  /** Deletes the current branch, and shows branch `id` where it was left. The toast's Undo brings the deleted one back. */
+  async function undoBranch(id: number): Promise<void> {
+    const { run: undone } = runs.getState();
+    const branchSet = branchSetOf(undone);
+    const run = runInMemory(branchSet, id) ?? (await reopenBranch(branchSet, id, ({ playhead }) => playhead));
+    if (run === undefined) return;
+    const { tree } = branchSet;
+    const switched = switchBranch(tree, id);
+    // The user may have done something during the replay.
+    const isKept = returnTargetOf(undone, tree) === undefined;
+    makeCurrent(run, branchSet, isKept ? switched : withoutFork(switched, tree.present));
+    const isInLesson = isReadOnly(runs.getState().activity);
+    toasts.getState().show({
+      text: ({ persistence }) => (isInLesson ? persistence.returnedToLesson : persistence.returnedToBranch),
+      undo: () => runs.getState().previousRun === undone && makeCurrent(undone, branchSet, withNamesOf(branchSet.tree, tree)),
+      tone: 'done',
     });
   }
+
+  branches.setState({
+    branchUndo() {
+      const { run } = runs.getState();
+      const tree = forkedBranchSet(run)?.tree;
+      const id = tree && returnTargetOf(run, tree);
+      return id === undefined ? undefined : () => void undoBranch(id);
+    },
+  });
 
   /**
    * Pauses the current run and replays another in the background.
@@ -148,11 +164,15 @@ export function createBranchManager(app: AppServices): BranchManager {
     toasts.getState().show({ text: (messages) => messages.persistence.notBranched, undo: undefined, tone: 'refused' });
   }
 
-  async function startBranch(act: () => void): Promise<void> {
+  async function startBranch(act = () => {}): Promise<void> {
     const { pending } = branches.getState();
     if (pending !== undefined && queued.length === 0) return reportNotBranched();
     // Actions requested while a branch is replaying are queued for that branch.
-    if (queued.push(act) > 1) return;
+    if (queued.push(act) === 1) forking = fork();
+    return forking;
+  }
+
+  async function fork(): Promise<void> {
     const { run: old, activity } = runs.getState();
     // A lesson's stop was paused by the lesson, and not by the user.
     let isPlaying = old.keepsPlaying() || isReadOnly(activity);
@@ -171,11 +191,10 @@ export function createBranchManager(app: AppServices): BranchManager {
     // `replay` has reported a failure.
     if (!isReady) return opened?.run.state().phase === 'failed' ? undefined : reportNotBranched();
     const { run, sessions } = opened;
-    restoreActors(run, actorsOf(old));
     if (sessions !== undefined) app.attachSessions({ run, sessions: withPendingInput(sessions, app.sessions(old)) });
     const branchSet = branchSetOf(old);
-    const previousRun = branchSet.tree;
-    makeCurrent(run, branchSet, forkBranch(previousRun, from.live));
+    const previousTree = branchSet.tree;
+    makeCurrent(run, branchSet, forkBranch(previousTree, from.live));
     // Let React render the new run, so that its console accepts commands.
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (runs.getState().run !== run) return reportNotBranched();
@@ -185,8 +204,8 @@ export function createBranchManager(app: AppServices): BranchManager {
     const actionToast = toasts.getState().current;
     // An action that a challenge forbids leaves no branch behind.
     if (run.refusalCount() > 0 && !run.hasActed() && run.pendingActions().length === 0)
-      return makeCurrent(old, branchSet, previousRun);
-    branchSet.tree = withDifferences(branchSet.tree, previousRun.present, entriesOf(old), entriesOf(run), from.live);
+      return makeCurrent(old, branchSet, previousTree);
+    branchSet.tree = withDifferences(branchSet.tree, previousTree.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
     const done = (messages: Messages) =>
       actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
@@ -195,27 +214,31 @@ export function createBranchManager(app: AppServices): BranchManager {
       isReadOnly(activity)
         ? done(messages) || messages.persistence.tookOver
         : messages.persistence.branched(done(messages), !isPlaying);
-    announce(text, branchSet, old, previousRun);
+    if (toRun.length === 1) userStateOf(run).setState({ returnsTo: previousTree.present });
+    toasts.getState().show({ text, undo: actions.undo, isOnUndoStack: true, tone: 'done' });
+  }
+
+  /** Replays a branch that was left, paused at the time that `timeOf` returns. Undefined: it did not become ready. */
+  async function reopenBranch(branchSet: BranchSet, id: number, timeOf: (left: SerializedRun) => number): Promise<Run | undefined> {
+    const left = branchSet.left.get(id);
+    if (left === undefined || branches.getState().pending !== undefined) return undefined;
+    const opened = reopenRun({ ...left, playhead: timeOf(left), isPlaying: false });
+    return (await replay(opened)) ? opened.run : undefined;
   }
 
   async function switchTo(id: number, at?: number): Promise<void> {
-    const { run: old, previousRun } = runs.getState();
+    if (branches.getState().pending !== undefined) return;
+    const { run: old } = runs.getState();
     const branchSet = branchSetOf(old);
-    const left = branchSet.left.get(id);
-    if (left === undefined || branches.getState().pending !== undefined) return;
-    const previousBranch = previousRun && branchOfRun.get(previousRun);
-    if (previousRun !== undefined && previousBranch?.branchSet === branchSet && previousBranch.id === id) {
+    const previousRun = runInMemory(branchSet, id);
+    if (previousRun !== undefined) {
       old.pause();
       await old.whenIdle();
       if (runs.getState().run !== old) return;
       previousRun.seek(at ?? previousRun.live());
-      makeCurrent(previousRun, branchSet, switchBranch(branchSet.tree, id));
-      return;
     }
-    const opened = reopenRun({ ...left, playhead: at ?? left.live, isPlaying: false });
-    if (!(await replay(opened))) return;
-    restoreActors(opened.run, actorsOfLeft.get(left));
-    makeCurrent(opened.run, branchSet, switchBranch(branchSet.tree, id));
+    const run = previousRun ?? (await reopenBranch(branchSet, id, ({ live }) => at ?? live));
+    if (run !== undefined) makeCurrent(run, branchSet, switchBranch(branchSet.tree, id));
   }
 
   /** Compares the current run with the one that `other` returns. */
@@ -275,7 +298,7 @@ export function createBranchManager(app: AppServices): BranchManager {
   function remove(id: number, name: string): void {
     const { tree } = branchSetOf(runs.getState().run);
     change(() => removeBranch(tree, id));
-    const undo = () => change(({ present }) => ({ ...tree, present }));
+    const undo = () => change((now) => ({ ...withNamesOf(now, tree), present: now.present }));
     toasts.getState().show({ text: (messages) => messages.branches.deleted(name), undo, tone: 'done' });
   }
 
@@ -286,7 +309,7 @@ export function createBranchManager(app: AppServices): BranchManager {
     attach,
     compare: compareBranch,
     compareWith,
-    startBranch: (act = () => {}) => void startBranch(act),
+    startBranch,
     switchTo: (id, at) => void switchTo(id, at),
   };
 }

@@ -46,3 +46,9 @@ export function removeBranch(tree: BranchTree, id: number): BranchTree {
   });
   return { ...tree, branches };
 }
+
+/** An earlier state of the tree, with the names that the user has given since. */
+export function withNamesOf(current: BranchTree, earlier: BranchTree): BranchTree {
+  const branches = earlier.branches.map((branch) => ({ ...branch, name: (branchOf(current, branch.id) ?? branch).name }));
+  return { ...earlier, branches };
+}

@@ -1,9 +1,11 @@
 /** Serializes a run as a branch, either whole or truncated at the playhead. */
-import { commandAt, discardQueue, type SessionState } from '../../../console/index.ts';
+import { commandAt, discardQueue, type SessionLine, type SessionState } from '../../../console/index.ts';
 import { filesBefore } from '../../../view/index.ts';
-import type { JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
+import { firstOrigins, type JournalEntry, type Mark, type Run, type SavedRun } from '../../../workers/index.ts';
+import { withReopened } from '../../core/consoles/closedSessions.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
+import { type UserState, userStateOf } from '../../core/stores/userState.ts';
 import { exportActionsToPlayhead } from '../../persistence/importExport/exportRun.ts';
 
 export function serializeBranch(run: Run, sessions: Sessions | undefined): SerializedRun {
@@ -14,6 +16,8 @@ export function serializeBranch(run: Run, sessions: Sessions | undefined): Seria
     playhead: run.playhead(),
     isPlaying: run.state().playing,
     undone: run.pendingActions(),
+    origins: run.origins(),
+    userState: userStateOf(run).getState(),
     examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
     about: run.state().annotations,
     sessions,
@@ -50,14 +54,26 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     playhead: end,
     isPlaying: false,
     undone: [],
+    origins: firstOrigins(run.origins(), journal.length),
+    userState: userStateAt(userStateOf(run).getState(), end),
     examples: { exampleCalls: run.exampleCalls, planned: [] },
     about: { ...run.state().annotations, marks: marks.map((mark) => withoutLaterReveal(mark, end)) },
-    sessions: sessions && {
-      ...sessions,
-      tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)),
-      files: sessions.files && filesBefore(sessions.files, end),
-    },
+    sessions: sessions && sessionsAt(withReopened(sessions, end), end, calls),
   };
+}
+
+function sessionsAt(sessions: Sessions, end: number, calls: ReadonlySet<number>): Sessions {
+  return {
+    ...sessions,
+    tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)),
+    closed: sessions.closed?.map((tab) => (tab.closedAt < end ? tab : { ...tabAt(tab, end, calls), closedAt: end })),
+    files: sessions.files && filesBefore(sessions.files, end),
+  };
+}
+
+/** Only faults have a place in the journal, so the other steps stay with the old branch. */
+function userStateAt({ undoSteps, clearedAt = 0 }: UserState, end: number): UserState {
+  return { undoSteps: undoSteps.filter(({ type }) => type === 'fault'), clearedAt: clearedAt <= end ? clearedAt : undefined };
 }
 
 /** Copies input that has been typed but not submitted from `since` into the sessions. */
@@ -79,9 +95,11 @@ function tabAt(tab: ConsoleTab, end: number, known: ReadonlySet<number>): Consol
   // Without a call, it has either not begun, or is waiting, as `sleep` does. A fault is in the journal, and must not run again.
   const isWaiting = runningCommand !== undefined && runningCommand.since < end && !FAULT_COMMAND.test(runningCommand.line);
   const isResumable = runningCommand !== undefined && (calls.length > 0 || isWaiting);
+  const isKept = ({ at, command, kind }: SessionLine) =>
+    command === runningCommand?.command ? isResumable && (at < end || (at === end && kind === 'echo')) : at < end;
   const truncated: SessionState = {
     ...session,
-    lines: session.lines.filter(({ at, command }) => at < end && (isResumable || command !== runningCommand?.command)),
+    lines: session.lines.filter(isKept),
     finished: session.finished.filter(({ until }) => until < end),
     running: isResumable
       ? { command: runningCommand.command, line: runningCommand.line, since: runningCommand.since, waiting: undefined, calls }

@@ -14,7 +14,15 @@ import { isActivity } from '../../persistence/storedActivity.ts';
 import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
-import { activityToRestore, replaceRun, returnToPreviousRun, suspendActivity, undoReplacement } from '../replaceRun.ts';
+import { beginOpenRequest } from '../openRequests.ts';
+import {
+  activityToRestore,
+  announceReturn,
+  replaceRun,
+  returnToPreviousRun,
+  suspendActivity,
+  undoReplacement,
+} from '../replaceRun.ts';
 import { activityOfRecent, deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
 import { holdsWork, kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuidedRuns } from './retentionPolicy.ts';
 
@@ -190,6 +198,11 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
           () => undoReplacement(app),
         );
       else if (!signal.aborted) reportUnreadable();
+    },
+    async returnToReplaced(id, onMissing) {
+      if (current().origin === 'guided') return undoReplacement(app);
+      await revisit(id, beginOpenRequest(app), onMissing);
+      if (current().id === id) announceReturn(app);
     },
     returnFromGuidedRuns: async (signal) => void (await restore((all) => runBeforeGuidedRuns(ofTab(all), current()), signal)),
   };

@@ -1,23 +1,22 @@
 /** `Run`'s interface for changing the cluster: faults, client requests, and the journal that records them. */
 import type { ConsoleTarget } from '../../../console/index.ts';
 import type { Action, Fault, JournalEntry, TimedFault } from '../../../sim/index.ts';
+import type { Actor, OriginSpan } from '../../shared/origin.ts';
 
 /** Returns false to refuse the actions, and tells the user why. */
 export type ActionGuard = (actions: readonly Action[]) => boolean;
-
-export type Actor = 'user' | 'script' | 'chaos';
 
 export interface RunActions {
   /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past or if the guard refuses it. */
   act(action: Action): boolean;
   /** Like `act`, for several actions: performs all of them or none. The actor is a script unless the caller names another. */
   actAll(actions: readonly Action[], actor?: Actor): boolean;
-  /**
-   * Returns who performed an action. The journal does not record that, so it is unknown for actions from before the run was opened.
-   */
+  /** Returns who performed an action. Files and links do not record that. */
   actorOf(action: Action): Actor | undefined;
-  /** Says who performed an action from before the run was opened. */
-  setActor(action: Action, actor: Actor | undefined): void;
+  /** The id of the click or line that performed an action. Undefined: it is unknown, or a program has acted by itself. */
+  inputOf(action: Action): number | undefined;
+  /** The actors and inputs of the journal, followed by those of the pending actions, to be stored with them. */
+  origins(): readonly OriginSpan[];
   /** Sets the check that every later action, request and schedule must pass. */
   setGuard(guard: ActionGuard): void;
   /** How often the guard has refused. */

@@ -1,12 +1,10 @@
-/** Programs continue after a branch and a reload, and the page reports those that cannot. */
+/** A stored session resumes its command without printing what was cleared, and the page reports a command that cannot resume. */
 import { describe, expect, test } from 'vitest';
-import { below, createPrng } from '../../../../src/base/index.ts';
-import { type Action, freshScenario, SECOND } from '../../../../src/sim/index.ts';
+import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { endedProgramsOf } from '../../../../src/ui/core/consoles/endedPrograms.ts';
 import { transcriptOf } from '../../../../src/ui/regions/console/output/transcript.ts';
 import { serializeBranch, serializeToPlayhead } from '../../../../src/ui/session/branches/serializeBranch.ts';
 import type { Run } from '../../../../src/workers/index.ts';
-import { seedsOf } from '../../../scale.ts';
 import { consolesOf } from '../../inlineConsoles.ts';
 import { openInlineRun, openInlineSetup } from '../../inlineRun.ts';
 
@@ -15,20 +13,17 @@ interface Page {
   readonly consoles: ReturnType<typeof consolesOf>;
 }
 
-function openPage(seed = 1, consoleCount = 1): Page {
-  const run = openInlineRun(freshScenario(3, seed), [], 3 * SECOND, { actsAtOnce: false });
-  const consoles = consolesOf(run, 1);
-  while (consoles.getState().tabs.length < consoleCount) consoles.getState().add();
-  return { run, consoles };
+function openPage(): Page {
+  const run = openInlineRun(freshScenario(3, 1), [], 3 * SECOND, { actsAtOnce: false });
+  return { run, consoles: consolesOf(run, 1) };
 }
 
 /** Opens the run again as the page does: whole after a reload, or up to the playhead as a branch. */
-async function reopen({ run, consoles }: Page, serialize: typeof serializeBranch, losesStart = false): Promise<Page> {
+async function reopen({ run, consoles }: Page, serialize: typeof serializeBranch): Promise<Page> {
   const { tabs, active } = consoles.getState();
   const { scenario, journal, live, undone, sessions } = serialize(run, { tabs, active, open: true });
   const stored = structuredClone(sessions ?? { tabs, active, open: true });
   const running = stored.tabs.flatMap(({ session }) => session.running ?? []);
-  if (losesStart) for (const command of running) Object.assign(command, { since: 0 });
   const calls = [...journal.map(({ action }) => action), ...undone].map((action) => (action.type === 'call' ? action.call : 0));
   const resumed = running.flatMap((command) => command.calls);
   const setup = { scenario, journal, openAt: live, nextCall: Math.max(...calls) + 1, exampleCalls: 0, resumed };
@@ -43,73 +38,6 @@ const sessionOf = ({ consoles }: Page, client = 1) => consoles.getState().shell(
 const outputOf = (page: Page, client: number) =>
   sessionOf(page, client)?.lines.flatMap((line) => (line.kind === 'stdout' ? line.text : line.kind === 'exit' ? '^C' : []));
 
-describe('a program of each kind', () => {
-  const END = 40 * SECOND;
-  const INSPECTOR = 7;
-  type Step = readonly [seconds: number, step: Action | ((page: Page) => void)];
-  const type = (client: number, line: string) => (page: Page) => page.consoles.getState().submit(client, line);
-  const leaseOf = (page: Page) => outputOf(page, 2)?.[0]?.split(' ')[1];
-  /** All clients use n1. While it is paused, keep-alives are repeated, and then answered together. */
-  const SCRIPT: readonly Step[] = [
-    [3, type(1, 'watch /app/ --prefix')],
-    [3.1, type(2, 'lease grant 10')],
-    [3.3, (page) => type(2, `put /app/owner me --lease=${leaseOf(page)}\nlease keep-alive ${leaseOf(page)}`)(page)],
-    [3.6, type(3, 'lock job')],
-    [4, type(4, 'lock job')],
-    [4.4, type(5, 'elect chief first')],
-    [4.8, type(6, 'elect chief second')],
-    [9, { type: 'pause', member: 1 }],
-    [11.5, { type: 'resume', member: 1 }],
-    [16, type(INSPECTOR, 'put /app/a 1')],
-    [20, { type: 'crash', member: 3 }],
-    [31, type(INSPECTOR, 'put /app/a 2')],
-    [39, type(INSPECTOR, 'get "" --prefix\nlease list')],
-  ];
-
-  async function play(page: Page, from: number, until: number): Promise<void> {
-    for (const [seconds, step] of SCRIPT) {
-      const at = Math.round(seconds * SECOND);
-      if (at < from || at >= until) continue;
-      await page.run.advanceTo(at);
-      if (typeof step === 'function') step(page);
-      else page.run.act(step);
-    }
-    await page.run.advanceTo(until);
-  }
-
-  /** The number of keep-alives may differ by the timing of the ticks. */
-  const resultOf = (page: Page) =>
-    page.consoles.getState().tabs.map(({ client, session }) => ({
-      output: client === 2 ? [...new Set(outputOf(page, client))] : outputOf(page, client)?.toSorted(),
-      running: session.running?.line,
-    }));
-
-  test.each(seedsOf(3))('gives the same keys, leases and holders, with seed %i', async (seed) => {
-    const prng = createPrng(seed, 'moments');
-    const whole = openPage(seed, INSPECTOR);
-    await play(whole, 0, END);
-    const expected = resultOf(whole);
-    expect(expected.filter(({ running }) => running !== undefined)).toHaveLength(6);
-    expect(outputOf(whole, INSPECTOR)).toEqual(expect.arrayContaining(['found 5 leases', '/app/owner', 'first', 'second']));
-
-    // A run file lacks the time at which a command started.
-    for (const losesStart of [false, true]) {
-      const at = 5 * SECOND + below(prng, 33 * SECOND);
-      whole.run.seek(at);
-      const branch = await reopen(whole, serializeToPlayhead, losesStart);
-      await play(branch, at, END);
-      expect(resultOf(branch), `a branch at ${at}`).toEqual(expected);
-    }
-
-    const at = 5 * SECOND + below(prng, 33 * SECOND);
-    const before = openPage(seed, INSPECTOR);
-    await play(before, 0, at);
-    const reloaded = await reopen(before, serializeBranch);
-    await play(reloaded, at, END);
-    expect(resultOf(reloaded), `a reload at ${at}`).toEqual(expected);
-  });
-});
-
 test('a lock is still held after its timers were passed in long steps', async () => {
   const page = openPage();
   page.consoles.getState().submit(1, 'lock job');
@@ -121,6 +49,36 @@ test('a lock is still held after its timers were passed in long steps', async ()
   await reloaded.run.advanceTo(30 * SECOND);
   expect(sessionOf(reloaded)?.running?.line).toBe('lock job');
   expect(reloaded.run.frame().leases).toHaveLength(1);
+});
+
+test.each([
+  ['a reload', serializeBranch],
+  ['a branch', serializeToPlayhead],
+])('the output that was cleared stays away after %s, and the program goes on', async (_, serialize) => {
+  const page = openPage();
+  page.consoles.getState().submit(1, 'watch k');
+  page.consoles.getState().add();
+  async function put({ run, consoles }: Page, value: string): Promise<void> {
+    await run.advanceTo(run.live() + SECOND / 10);
+    consoles.getState().submit(2, `put k ${value}`);
+    await run.advanceTo(run.live() + SECOND / 10);
+  }
+  await put(page, 'old');
+  page.consoles.getState().shell(1)?.clear();
+  const cleared = await reopen(page, serialize);
+  expect(sessionOf(cleared)).toMatchObject({ lines: [], nextLine: sessionOf(page)?.nextLine });
+
+  await put(cleared, 'new');
+  const again = await reopen(cleared, serialize);
+  expect(sessionOf(again)?.lines).toEqual(sessionOf(cleared)?.lines);
+  await put(again, 'newer');
+  expect(outputOf(again, 1)).toEqual(['PUT', 'k', 'new', 'PUT', 'k', 'newer']);
+});
+
+test('a command that waits for Play keeps its line in a branch', async () => {
+  const page = openPage();
+  page.consoles.getState().submit(1, 'watch k');
+  expect(sessionOf(await reopen(page, serializeToPlayhead))?.lines).toMatchObject([{ kind: 'echo', text: 'watch k' }]);
 });
 
 describe('what cannot continue', () => {
