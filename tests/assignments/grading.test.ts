@@ -179,6 +179,25 @@ describe('grading on the page', () => {
     expect(session.hasUnsavedResults()).toBe(false);
   });
 
+  it('undoes Clear, also after the dialog has reopened, until other documents are added', async () => {
+    const session = createGradingSession(async () => ({ stop() {}, graders: [async (task) => judgeSubmission(task)] }));
+    const state = session.store.getState;
+    session.choose(ASSIGNMENT);
+    session.add(receive({ a: bytesOf('submission-1.json') }));
+    await settled();
+    const before = state();
+    expect(before.graded).toHaveLength(1);
+    session.clear();
+    session.add([]);
+    expect(state()).toMatchObject({ chosen: undefined, graded: [] });
+    session.undoClear();
+    expect(state()).toEqual(before);
+
+    session.clear();
+    session.add(receive({ b: submissionFile({ name: 'Ann' }) }));
+    expect(state().cleared).toBeUndefined();
+  });
+
   it('names a link after its student, and a damaged one after its end', async () => {
     const session = createGradingSession(() => Promise.reject());
     const link = bytesOf('submission-1.txt').trim();

@@ -31,7 +31,7 @@ export function GradingDialog() {
   const language = useLanguage();
   const session = gradingSessionOf(app);
   const state = useStore(session.store);
-  const { received, chosen, assignmentSource, graded, rejected, skipped, progress, failure } = state;
+  const { received, chosen, assignmentSource, graded, rejected, skipped, progress, failure, cleared } = state;
   const close = () => app.overlay.getState().close('grading');
 
   function downloadCsv(): void {
@@ -51,10 +51,10 @@ export function GradingDialog() {
         <div className={styles.row}>
           <Status session={session} state={state} />
         </div>
-        {received.length > 0 && (
+        {(received.length > 0 || cleared !== undefined) && (
           <DialogActions>
-            <Button kind="quiet" onClick={session.clear}>
-              {texts.clear}
+            <Button kind="quiet" onClick={cleared === undefined ? session.clear : session.undoClear}>
+              {cleared === undefined ? texts.clear : messages.assignments.undoClear}
             </Button>
             {graded.length > 0 && progress === undefined && failure === undefined && (
               <Button kind="primary" onClick={downloadCsv}>

@@ -41,6 +41,8 @@ export interface GradingState {
   /** Defined during a replay. */
   readonly progress?: { readonly done: number; readonly count: number } | undefined;
   readonly failure?: string | undefined;
+  /** What Clear has removed. It is kept for Undo until other documents are added. */
+  readonly cleared?: { readonly received: readonly Received[]; readonly picked: Assignment | undefined } | undefined;
 }
 
 export interface GradingSession {
@@ -57,6 +59,7 @@ export interface GradingSession {
   hasUnsavedResults(): boolean;
   retry(): void;
   clear(): void;
+  undoClear(): void;
 }
 
 export function createGradingSession(startGraders: (tasks: number) => Promise<Graders>): GradingSession {
@@ -80,6 +83,7 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     batch.graders?.stop();
     const candidates = candidatesOf(received, known, picked);
     const [chosen] = candidates;
+    if (received.length > 0) store.setState({ cleared: undefined });
     store.setState({ received, candidates, chosen, assignmentSource: undefined, failure: undefined, progress: undefined });
     if (chosen === undefined) {
       const { rejected, skipped } = collect(undefined, received);
@@ -149,8 +153,15 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     },
     retry: () => update(store.getState().received),
     clear() {
+      store.setState({ cleared: { received: store.getState().received, picked } });
       picked = undefined;
       update([]);
+    },
+    undoClear() {
+      const { cleared } = store.getState();
+      if (cleared === undefined) return;
+      picked = cleared.picked;
+      update(cleared.received);
     },
   };
 }
