@@ -60,3 +60,15 @@ export function loadDraft(): AssignmentDraft {
 export function saveDraft(change: Partial<AssignmentDraft>): void {
   for (const [name, value] of Object.entries(change)) draftRecord.write(value, name);
 }
+
+/**
+ * Keeps a lesson and its challenge in the draft when the lesson's id changes.
+ * @param isOldIdShared another lesson has the old id too, so that one stays
+ */
+export function followLessonId(oldId: string, newId: string, isOldIdShared: boolean): void {
+  const { picks } = loadDraft();
+  const follow = (ids: readonly string[]) =>
+    ids.includes(oldId) ? [...new Set([...ids.filter((id) => isOldIdShared || id !== oldId), newId])] : ids;
+  const next = { ...picks, lesson: follow(picks.lesson), challenge: follow(picks.challenge) };
+  if (!deepEqual(next, picks)) saveDraft({ picks: next });
+}

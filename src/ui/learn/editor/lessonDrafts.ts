@@ -1,6 +1,7 @@
 /** Persists the YAML of the teacher's lessons in localStorage. */
 import { number, objectOf, optional, string } from '../../persistence/parsers.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { followLessonId } from '../../persistence/storedDraft.ts';
 import { listBy } from '../../persistence/storedRecord.ts';
 import { removeOwnLesson } from '../lessons/ownLessons.ts';
 
@@ -47,9 +48,17 @@ export function addDraft(text: string, title = ''): LessonDraft {
 export function changeDraft(draft: LessonDraft, change: Partial<LessonDraft>): LessonDraft {
   const hasConflict = listDrafts().some(({ id, text }) => id === draft.id && text !== draft.text);
   const changed = storeDraft({ ...draft, ...change, id: hasConflict ? randomId() : draft.id, savedAt: Date.now() });
-  // The lesson under the old id was compiled from this draft, even if an earlier draft has that id too.
-  if (draft.lessonId !== undefined && changed.lessonId !== draft.lessonId && !hasConflict) removeOwnLesson(draft.lessonId);
+  if (!hasConflict) moveLesson(draft.lessonId, changed.lessonId);
   return changed;
+}
+
+/** A lesson's id changes with its `id` or, without one, with its title. */
+function moveLesson(oldId: string | undefined, newId: string | undefined): void {
+  if (oldId === undefined || newId === undefined || oldId === newId) return;
+  // The lesson under the old id was compiled from this draft, even if an earlier draft has that id too.
+  removeOwnLesson(oldId);
+  const isOldIdShared = listDrafts().some(({ lessonId }) => lessonId === oldId);
+  followLessonId(oldId, newId, isOldIdShared);
 }
 
 /** Its compiled lesson stays. */

@@ -5,10 +5,12 @@ import type { OwnLesson } from '../../../../src/assignments/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import { search } from '../../../../src/ui/app/commands/search.ts';
+import { buildAssignment } from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
 import { changeDraft, listDrafts, storeDraft } from '../../../../src/ui/learn/editor/lessonDrafts.ts';
 import { actionsOf, myLessons, removeMyLesson } from '../../../../src/ui/learn/editor/myLessons.ts';
 import { replacedBy } from '../../../../src/ui/learn/editor/openLessonFile.ts';
 import { playReceivedLesson } from '../../../../src/ui/learn/lessons/ownLessons.ts';
+import { loadDraft, saveDraft } from '../../../../src/ui/persistence/storedDraft.ts';
 import { findLesson, normalizeLesson, ownLessons, receiveLesson } from '../../../../src/ui/persistence/storedLessons.ts';
 import { beginOpenRequest } from '../../../../src/ui/session/openRequests.ts';
 import { releasedLesson } from '../../../released/course.ts';
@@ -121,4 +123,19 @@ test('a YAML file needs a question if it is another version of an own lesson, ev
     asks('steps: ['),
     asks('id: noDraft', lessonOf('noDraft')),
   ]).not.toContain(true);
+});
+
+test('a lesson stays in the homework draft when a new title changes its id', async () => {
+  createInlineApp(false);
+  const draft = storeDraft({ id: 'draft', text: 'title: Old', title: 'Old', lessonId: 'own:old', savedAt: 1 });
+  ownLessons.put(lessonOf('old', 'Old'));
+  saveDraft({ picks: { lesson: ['own:old'], challenge: ['L01', 'own:old'], drill: [] } });
+  const renamed = changeDraft(draft, { title: 'New', lessonId: 'own:new' });
+  ownLessons.put(lessonOf('new', 'New'));
+  expect(loadDraft().picks).toEqual({ lesson: ['own:new'], challenge: ['L01', 'own:new'], drill: [] });
+  expect((await buildAssignment(loadDraft())).items).toMatchObject([{ id: 'L01' }, { title: { en: 'New' } }]);
+
+  storeDraft({ id: 'other', text: 'title: New # another', title: 'New', lessonId: 'own:new', savedAt: 1 });
+  changeDraft(renamed, { lessonId: 'own:newer' });
+  expect(loadDraft().picks.lesson).toEqual(['own:new', 'own:newer']);
 });
