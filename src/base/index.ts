@@ -15,6 +15,7 @@ export * from './goFormat.ts';
 export * from './goQuote.ts';
 export * from './goStdlib.ts';
 export * from './id64.ts';
+export * from './inlineMarkup.ts';
 export * from './memberName.ts';
 export { isOwnLessonId } from './ownLessonId.ts';
 export * from './prng.ts';

@@ -1,12 +1,10 @@
 /** Renders the inline markup of lesson text: glossary terms, `code`, *emphasis* and `a proposed command`{prompt}. */
 
 import { Fragment, type ReactNode } from 'react';
+import { splitMarkup, unescapeAsterisks } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { closingPunctuation, ProposedCommand, Punctuated } from '../../components/proposal/ProposedCommand.tsx';
 import { Words } from '../../components/Words.tsx';
-
-/** Splitting on this puts the marked-up spans at odd indexes. */
-const MARKUP = /(`[^`]+`(?:\{prompt\})?|\*[^*]+\*)/;
 
 interface InlineMarkupProps {
   readonly children: string;
@@ -16,7 +14,7 @@ interface InlineMarkupProps {
 
 export function InlineMarkup({ children: text, decorate = (from, to, render) => render(text.slice(from, to)) }: InlineMarkupProps) {
   let end = 0;
-  return text.split(MARKUP).map((piece, i, pieces) => {
+  return splitMarkup(text).map((piece, i, pieces) => {
     const key = `${i} ${piece}`;
     const start = end;
     end += piece.length;
@@ -29,19 +27,24 @@ export function InlineMarkup({ children: text, decorate = (from, to, render) => 
         </Punctuated>
       );
     if (piece.startsWith('`')) return <Fragment key={key}>{decorate(start, end, code)}</Fragment>;
-    return <em key={key}>{decorate(start + 1, end - 1, plain)}</em>;
+    return <em key={key}>{decorate(start + 1, end - 1, emphasized)}</em>;
   });
 }
 
-const prose = (part: string): ReactNode => part && <GlossaryText>{part}</GlossaryText>;
+const prose = (part: string): ReactNode => part && <GlossaryText>{unescapeAsterisks(part)}</GlossaryText>;
 export const plain = (part: string): ReactNode => <Words>{part}</Words>;
+const emphasized = (part: string): ReactNode => plain(unescapeAsterisks(part));
 const code = (span: string): ReactNode => span && <code translate="no">{contentOf(span)}</code>;
 
 /** The text without markup, for screen readers and buttons. */
 export function stripMarkup(text: string): string {
-  return text.split(MARKUP).reduce((stripped, piece, i) => stripped + (i % 2 === 0 ? piece : contentOf(piece)), '');
+  return splitMarkup(text).reduce(
+    (stripped, piece, i) => stripped + (i % 2 === 0 ? unescapeAsterisks(piece) : contentOf(piece)),
+    '',
+  );
 }
 
 function contentOf(span: string): string {
-  return span.slice(1, span.lastIndexOf(span.charAt(0)));
+  const content = span.slice(1, span.lastIndexOf(span.charAt(0)));
+  return span.startsWith('`') ? content : unescapeAsterisks(content);
 }
