@@ -20,6 +20,7 @@ export {
   isRightChoice,
   lessonItem,
   runOfAttempt,
+  submissionWithStandIns,
 } from './items.ts';
 export * from './judgeSubmission.ts';
 export * from './lessonDocument.ts';

@@ -3,9 +3,20 @@ import { isOwnLessonId } from '../base/index.ts';
 import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
 import type { ChallengeVerdict } from '../lessons/challenges/verdict.ts';
 import { assignedExercises, type ExerciseId } from '../practice/index.ts';
-import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
+import { commonPrefixLength, replaceHiddenPasswords, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
-import type { ChallengeItem, Choice, Item, ItemWork, LessonItem, PracticeItem, QuestionItem, SubmittedAttempt } from './model.ts';
+import type {
+  Assignment,
+  ChallengeItem,
+  Choice,
+  Item,
+  ItemWork,
+  LessonItem,
+  PracticeItem,
+  QuestionItem,
+  Submission,
+  SubmittedAttempt,
+} from './model.ts';
 
 /** A built-in lesson's ending is left out, so that its assignments keep their digest and their format version. */
 export function lessonItem({ id, title, look, scenes, summary, try: tasks }: Omit<LessonItem, 'type'>): LessonItem {
@@ -75,6 +86,18 @@ export function attemptOf(challenge: Challenge, journal: readonly JournalEntry[]
 /** The challenge's own start, followed by the attempt. */
 export function journalOf(challenge: Challenge, attempt: SubmittedAttempt): readonly JournalEntry[] {
   return [...challenge.run.journal, ...attempt.journal].map((entry, order) => ({ ...entry, order }));
+}
+
+/** The submission as it is handed in. It has no consoles, so it keeps only the passwords that a challenge's start knows. */
+export function submissionWithStandIns(assignment: Assignment, submission: Submission): Submission {
+  const items = submission.items.map((work, index): ItemWork => {
+    const item = assignment.items[index];
+    if (item?.type !== 'challenge' || work.attempt === undefined) return work;
+    const start = runWithChallenge(item.challenge);
+    const { run } = replaceHiddenPasswords({ ...start, journal: [...start.journal, ...work.attempt.journal] });
+    return { ...work, attempt: { ...work.attempt, journal: run.journal.slice(start.journal.length) } };
+  });
+  return { ...submission, items };
 }
 
 /** The attempt as a run that holds its challenge and ends at its verdict. Actions that cannot be replayed are left out. */

@@ -1,10 +1,10 @@
 /**
  * Writes a run as a lesson. It plays the lesson with several timings, and takes the most readable one that has the run's outcome.
  */
-import { assert, fail, ok, type Result } from '../base/index.ts';
+import { assert, escapeAsterisks, fail, ok, type Result } from '../base/index.ts';
 import type { Language } from '../i18n/index.ts';
 import { environmentOf } from '../lessons/index.ts';
-import { type Question, type SavedRun, stopsOf } from '../runs/index.ts';
+import { type Mark, type MarkText, type Question, replaceHiddenPasswords, type SavedRun, stopsOf } from '../runs/index.ts';
 import { SECOND, type SimTime } from '../sim/index.ts';
 import { playScene } from './compile.ts';
 import { LessonError } from './lessonError.ts';
@@ -15,7 +15,7 @@ import { type ObservedRun, observeRun } from './starts/observeRun.ts';
 import type { LineEvent, LineSource, RecordedEvent, StopEvent } from './starts/runEvent.ts';
 import { headerLines, START_TEXTS, type StartTexts } from './starts/texts.ts';
 import { type LessonTiming, timingsOf } from './starts/timings.ts';
-import { textsOf, type WrittenLine, writeScenario, writeSteps } from './starts/writeSteps.ts';
+import { type WrittenLine, writeScenario, writeSteps } from './starts/writeSteps.ts';
 
 export interface RunLesson {
   readonly text: string;
@@ -47,7 +47,8 @@ const SEARCH_BUDGET = 900 * SECOND;
 /** Long enough for a request to time out. */
 const SETTLE_TIME = 6 * SECOND;
 
-export async function writeRunAsLesson(run: SavedRun, id: string, language: Language): Promise<RunLesson> {
+export async function writeRunAsLesson(original: SavedRun, id: string, language: Language): Promise<RunLesson> {
+  const run = { ...replaceHiddenPasswords(original).run, marks: original.marks.map(asLessonMark) };
   const texts = START_TEXTS[language];
   const notes = notesOf(run);
   const moments = [...run.journal.map(({ at }) => at - 1), ...notes.map(({ at }) => at), endOf(run, notes)];
@@ -67,6 +68,16 @@ export async function writeRunAsLesson(run: SavedRun, id: string, language: Lang
     assert(!refused.has(best.error), 'a refused line is not written again');
     refused.add(best.error);
   }
+}
+
+/** Notes are plain text, but the stops of a lesson, which have `draw`, mean their markup. */
+function asLessonMark(mark: Mark): Mark {
+  if (mark.draw !== undefined) return mark;
+  const escaped = (text: MarkText) =>
+    typeof text === 'string' ? escapeAsterisks(text) : { en: escapeAsterisks(text.en), zh: escapeAsterisks(text.zh) };
+  const text = escaped(mark.text);
+  if (mark.type === 'caption') return { ...mark, text };
+  return { ...mark, text, answers: mark.answers.map((each) => ({ ...each, text: escaped(each.text), why: escaped(each.why) })) };
 }
 
 /** In a lesson, a reveal belongs to the latest question. Without its own, a question is explained at the next stop. */
@@ -184,17 +195,12 @@ async function play(text: string): Promise<Pick<PlayedTiming, 'leaders'> & Pick<
   return { leaders, outcomes };
 }
 
-function remarksOn({ run, leftOut, texts }: Conversion, { matches, leaders }: PlayedTiming): readonly string[] {
+function remarksOn({ leftOut, texts }: Conversion, { matches, leaders }: PlayedTiming): readonly string[] {
   const omissions = [...new Set(leftOut)];
-  // Notes are plain text, but the stops of a lesson, which have `draw`, mean their markup.
-  const emphasis = stopsOf(run.marks).flatMap((stop, i) =>
-    stop.draw === undefined && textsOf(stop).some((text) => /\*[^*]+\*/.test(text)) ? [texts.emphasis(i + 1)] : [],
-  );
   return [
     ...(matches < leaders.length ? [texts.differsAt(matches + 1)] : []),
     ...(matches === leaders.length ? [texts.differsAtEnd] : []),
     ...omissions.slice(0, MAX_LISTED_OMISSIONS).map(texts.leftOut),
     ...(omissions.length > MAX_LISTED_OMISSIONS ? [texts.leftOutMore(omissions.length - MAX_LISTED_OMISSIONS)] : []),
-    ...emphasis,
   ];
 }

@@ -13,6 +13,7 @@ export { EMBEDDED_RUN } from './format/embeddedRun.ts';
 export { commonPrefixLength, journalShape, journalVersionOf } from './format/journal.ts';
 export { type FormatError, formatVersionOf, readRun, writeRun } from './format/run.ts';
 export { SCENARIO_KEYS } from './format/scenario.ts';
+export { type RunWithStandIns, replaceHiddenPasswords } from './hiddenPasswords.ts';
 export { runSchema } from './jsonSchema.ts';
 export { locateError, misspellingIn, parseJsonText, withoutLine } from './jsonText.ts';
 export { decodeLink, encodeLink, type LinkFormat } from './link.ts';

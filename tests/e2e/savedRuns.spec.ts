@@ -9,7 +9,19 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  consoleLines,
+  inPage,
+  openPage,
+  openUnseeded,
+  ready,
+  replacing,
+  runLine,
+  SECOND,
+  typeLine,
+} from './helpers.ts';
 import { chooseMenuItem, openMyRuns, openShare, runNameField, savedRunList, toasts, undoButton } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
@@ -47,6 +59,30 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   // Undo returns to the previous run.
   await undoButton(page).click();
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(3);
+});
+
+test('a saved run keeps a hidden password, and its file has a stand-in', async ({ page }) => {
+  await openPage(page);
+  await typeLine(page, 'user add alice --interactive=false');
+  await page.locator('input[type="password"]').fill('hunter2');
+  await page.keyboard.press('Enter');
+  await advanceBy(page, SECOND);
+  await openMyRuns(page);
+  await runNameField(page).fill('Users');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: /: rename, save as a file, delete$/ }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: 'Save as a file' }).click(),
+  ]);
+  expect(readFileSync(await download.path(), 'utf8').match(/"password": "[^"]*"/g)).toEqual(['"password": "stand-in-1"']);
+  await replacing(page, () =>
+    savedRunList(page)
+      .getByRole('button', { name: /^Users \d/ })
+      .click(),
+  );
+  await inPage(page, (run) => run.whenIdle());
+  expect(await inPage(page, (run) => JSON.stringify(run.journal()))).toContain('hunter2');
 });
 
 test('without IndexedDB the page says so and works, and a run is saved as a file and opened from it', async ({ page }) => {

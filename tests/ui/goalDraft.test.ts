@@ -1,5 +1,6 @@
 /** The goal editor's form: its templates, its errors, and the rules that it makes. */
 import { expect, it } from 'vitest';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import {
   draftOf,
   type GoalDraft,
@@ -14,7 +15,7 @@ import { startAtPlayhead } from '../../src/ui/learn/challenge/editor/goalStart.t
 import { templateOf, templatesFor } from '../../src/ui/learn/challenge/editor/goalTemplates.ts';
 import { createSceneRun } from './inlineRun.ts';
 
-const start = startAtPlayhead(createSceneRun('open'));
+const start = startAtPlayhead(createSceneRun('open'), undefined, ENGLISH);
 const draft = newDraft(start);
 const problems = (part: Partial<GoalDraft>) => Object.values(problemsOf({ ...draft, ...part }, start)).filter(Boolean);
 

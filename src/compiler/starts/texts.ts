@@ -16,8 +16,6 @@ const en = {
   laterActions: (limit: number): string => `all commands and faults after the first ${limit}`,
   selection: (stop: number): string => `the item that is selected at stop ${stop}`,
   challenge: 'the run’s challenge',
-  emphasis: (stop: number): string =>
-    `Stop ${stop}: a lesson shows text between two * as emphasis. Put it in backticks to keep the *.`,
   differsAt: (stop: number): string =>
     `The outcome differs from the run’s, first at stop ${stop}. Check the captions from there on.`,
   differsAtEnd: 'The outcome differs from the run’s after the last stop.',
@@ -40,7 +38,6 @@ const zh: StartTexts = {
   laterActions: (limit) => `前 ${limit} 条之后的所有命令和故障`,
   selection: (stop) => `第 ${stop} 步选中的对象`,
   challenge: '这次运行附带的挑战',
-  emphasis: (stop) => `第 ${stop} 步：两个 * 之间的文字在课程中显示为强调。要保留 *，请用反引号括起来。`,
   differsAt: (stop) => `结果与原来的运行不同，最早出现在第 ${stop} 步。请检查从这一步起的说明文字。`,
   differsAtEnd: '最后一步之后的结果与原来的运行不同。',
 };

@@ -139,7 +139,7 @@ function stopLines(stop: StopEvent['stop'], draw: unknown, hasAction: boolean): 
 }
 
 /** The texts of a caption, or of a question and its answers, in all their languages. */
-export function textsOf(stop: StopEvent['stop']): readonly string[] {
+function textsOf(stop: StopEvent['stop']): readonly string[] {
   if (!('type' in stop)) return [];
   const answers = stop.type === 'question' ? stop.answers.flatMap(({ text, why }) => [text, why]) : [];
   return [stop.text, ...answers].flatMap((text) => (typeof text === 'string' ? [text] : [text.en, text.zh]));

@@ -1,14 +1,21 @@
 /** Messages of the dialogs that share a run and open a shared one. */
+import { list } from './lists.ts';
 
 export const share = {
   opening: 'Replaying the run to its saved position',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
   cancel: 'Cancel',
   introAtPlayhead: (clock: string) =>
-    `The link opens a copy of this cluster at ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
+    `The link holds this run up to ${clock}, and opens there. It has at most the last lines of console output. Nothing is uploaded.`,
   sendWhole: (clock: string) =>
-    `The link plays this run from the start to ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
-  sendChallenge: 'The link opens this challenge at its start. Everything is encoded in the link; nothing is uploaded.',
+    `The link holds this run up to ${clock}, and plays it from the start. It has at most the last lines of console output. Nothing is uploaded.`,
+  sendChallenge: 'The link holds this challenge, and opens at its start. Nothing is uploaded.',
+  fileContent: (clock: string) => `The file holds the run up to ${clock}, with the consoles’ output.`,
+  challengeFileContent: 'The file holds the challenge without your attempt.',
+  queueNotShared: 'Commands that are still queued in a console are not shared.',
+  standIns: 'Passwords that the console does not show are replaced by stand-ins:',
+  exposedPasswords: (users: readonly string[]) =>
+    `Included in clear text, because the challenge’s start or a restored snapshot needs it: the password of ${list(users)}.`,
   withAttempt: 'Include my attempt',
   playFromStart: 'Play from the start',
   activeBranchOnly: 'Only the current branch is shared.',

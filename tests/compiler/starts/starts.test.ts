@@ -135,6 +135,11 @@ steps:
     ]);
   });
 
+  test('the asterisks of a note do not become emphasis', async () => {
+    const { scene, remarks } = await convert(runOf({ marks: [{ at: 3, say: '长*宽*高 `*a*`' }], place: { at: 3 } }));
+    expect([remarks, scene.marks.map(({ text }) => text)]).toEqual([[], ['长\\*宽\\*高 `*a*`']]);
+  });
+
   test('stops during a put and an election keep their state', async () => {
     const marks = [9.0153, 9.0271, 15.21, 15.33, 15.42].map((at) => ({ at, say: 'Look at n1.' }));
     const journal = [

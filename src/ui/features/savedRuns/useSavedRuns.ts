@@ -2,7 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
-import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/index.ts';
+import { loadRunFormat, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { download } from '../../core/files/downloadFile.ts';
@@ -14,7 +14,7 @@ import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/b
 import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { isRunFile } from '../../persistence/importExport/fileHead.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
-import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { downloadRunFile, encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
@@ -115,15 +115,10 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     }
   }
 
-  /** Encodes the current run under a name. Undefined: the file would be invalid, and the dialog shows why. */
-  async function encodeCurrent(typed: string) {
+  function currentRunNamed(typed: string): Promise<SavedRun> {
     const { run } = runs.getState();
     const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
-    const thumbnail = thumbnailDataOf(run);
-    const savedRun = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
-    const file = await encodeRunFile(savedRun);
-    if (!file.ok) setFailure({ kind: 'refused', readError: file.error });
-    return file.ok ? { kept: savedRun, sketch: thumbnail, file: file.value } : undefined;
+    return addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
   }
 
   /** @returns undefined: another tab has deleted it */
@@ -140,24 +135,29 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     if (run.state().phase === 'ready') await store.current?.change({ ...summary, sketch: thumbnailDataOf(run) });
   }
 
+  /** @param hasOtherBranches the file omits them, which the dialog then says */
+  async function exportRun(run: SavedRun, hasOtherBranches: boolean): Promise<void> {
+    const readError = await downloadRunFile(run);
+    if (readError === undefined) setPartialExport(hasOtherBranches ? run.title : undefined);
+    else setFailure({ kind: 'refused', readError });
+  }
+
   async function exportCurrent(name: string): Promise<void> {
-    const { kept, file } = (await encodeCurrent(name)) ?? {};
-    if (kept === undefined || file === undefined) return;
-    download(fileNameOf(kept), file);
-    setPartialExport(branches.getState().tree && kept.title);
+    await exportRun(await currentRunNamed(name), branches.getState().tree !== undefined);
   }
 
   async function exportSaved(note: SavedRunSummary): Promise<void> {
     const file = await fileOf(note);
     if (file === undefined) return;
-    const { readRunFile } = await loadRunFormat();
+    const { readRunFile, replaceHiddenPasswords } = await loadRunFormat();
     const read = readRunFile(file);
-    const nameParts = { title: note.name, end: note.length, scenario: { members: note.members } };
-    // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
-    const renamed =
-      read.ok && read.value.run.title !== note.name ? await encodeRunFile({ ...read.value.run, title: note.name }) : read;
-    download(fileNameOf(nameParts), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
-    setPartialExport((await readTree(savedKey(note.id))) && note.name);
+    const hasOtherBranches = (await readTree(savedKey(note.id))) !== undefined;
+    const stored = read.ok ? read.value.run : undefined;
+    if (stored !== undefined && (stored.title !== note.name || replaceHiddenPasswords(stored).run !== stored))
+      return exportRun({ ...stored, title: note.name }, hasOtherBranches);
+    // The stored bytes may have fields that this release ignores, or be unreadable.
+    download(fileNameOf({ title: note.name, end: note.length, scenario: { members: note.members } }), file);
+    setPartialExport(hasOtherBranches ? note.name : undefined);
   }
 
   async function exportRecent({ key, title }: RecentRun): Promise<void> {
@@ -165,11 +165,7 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     const stored = savedRun?.left.get(savedRun.tree.present);
     if (savedRun === undefined || stored === undefined)
       return setFailure({ kind: 'missing', name: title || messages.savedRuns.unnamed });
-    const whole = exportSerializedRun(stored, messages);
-    const file = await encodeRunFile(whole);
-    if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
-    download(fileNameOf(whole), file.value);
-    setPartialExport(savedRun.left.size > 1 ? title : undefined);
+    await exportRun(exportSerializedRun(stored, messages), savedRun.left.size > 1);
   }
 
   /** Reports a chunk that failed to load (offline) instead of rejecting. */
@@ -195,8 +191,10 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     error: failure,
     partialExport,
     save: withChunkError(async (typed) => {
-      const { kept, sketch: thumbnail, file } = (await encodeCurrent(typed)) ?? {};
-      if (kept === undefined || file === undefined) return;
+      const thumbnail = thumbnailDataOf(runs.getState().run);
+      const kept = await currentRunNamed(typed);
+      const file = await encodeRunFile(kept);
+      if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
       const { title: name, end: length } = kept;
       const { run } = runs.getState();
       run.setAnnotations({ ...run.state().annotations, title: name });
@@ -209,7 +207,7 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
           unsafe: disclosureOf(app).switches ? switchesOf(run.scenario) : [],
           sketch: thumbnail,
         },
-        file,
+        file.value,
       );
       const { tree, loadManager } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));

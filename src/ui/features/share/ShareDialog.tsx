@@ -4,9 +4,17 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { queuedCommands } from '../../../console/index.ts';
 import { formatRunReadError } from '../../../i18n/index.ts';
 import { playingChallenge } from '../../../lessons/index.ts';
-import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
+import {
+  loadRunFormat,
+  type Run,
+  type RunReadError,
+  replaceHiddenPasswords,
+  type SavedRun,
+  switchesOf,
+} from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
@@ -15,15 +23,15 @@ import { DialogActions } from '../../components/DialogActions.tsx';
 import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
+import { PasswordNote } from '../../components/PasswordNote.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { download } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
 import { opensOnOtherDevices, thisCopy } from '../../core/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
-import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
+import { downloadRunFile } from '../../persistence/importExport/runFile.ts';
 import { runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { challengeOfRun } from '../../session/challengeOfRun.ts';
 import { fetchNetworkUrls } from './networkUrls.ts';
@@ -44,16 +52,19 @@ export function ShareDialog() {
   // Captured when the dialog opens, because playback may continue.
   const [upToPlayhead] = useState(() => exportToPlayhead(run, sessions(run), allMessages));
   const [whole] = useState(() => exportWholeRun(run, sessions(run), allMessages));
+  const [hasQueue] = useState(() => sessions(run)?.tabs.some(({ session }) => queuedCommands(session.queue).length > 0));
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const [isWhole, setWhole] = useState(false);
   const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
   const challenge = useMemo(() => challengeStartOf(run), [run]);
   const [hasAttempt, setHasAttempt] = useState(false);
   const start = hasAttempt ? undefined : challenge;
-  const sharedRun = start ?? (isWhole ? fromStart : upToPlayhead);
+  const linkRun = start ?? (isWhole ? fromStart : upToPlayhead);
+  const fileRun = start ?? (isWhole ? fromStart : whole);
+  const exports = useMemo(() => [linkRun, fileRun].map(replaceHiddenPasswords), [linkRun, fileRun]);
   const intro = start
     ? messages.sendChallenge
-    : (isWhole ? messages.sendWhole : messages.introAtPlayhead)(formatClock(sharedRun.end));
+    : (isWhole ? messages.sendWhole : messages.introAtPlayhead)(formatClock(linkRun.end));
   const [link, setLink] = useState<string | 'tooLong'>();
   const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
   const [chosenUrl, chooseUrl] = useState<string>();
@@ -66,7 +77,7 @@ export function ShareDialog() {
   const close = () => overlay.getState().close('share');
   useEffect(() => {
     if (networkUrls === undefined || pageUrl === undefined) return;
-    Promise.all([loadRunFormat(), addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.link)]).then(
+    Promise.all([loadRunFormat(), addResultDigests(run, linkRun, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
         const linkWith = (address: string) => runLinkUrl(pageUrl, address, switches ? switchesOf(run.scenario) : []);
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
@@ -76,14 +87,17 @@ export function ShareDialog() {
         actions.reportChunkError();
       },
     );
-  }, [run, sharedRun, actions, overlay, switches, networkUrls, pageUrl]);
+  }, [run, linkRun, actions, overlay, switches, networkUrls, pageUrl]);
   return (
     <Dialog title={title} size="content" onClose={close}>
       {(shownLink ?? noLinkReason) !== undefined && (
         <div className={styles.content}>
           {shownLink !== undefined && opensOnOtherDevices(shownLink) && <LinkQrCode link={shownLink} />}
           <div className={styles.options}>
+            <PasswordNote exports={exports} className={styles.local} />
             <p>{noLinkReason ?? intro}</p>
+            <p>{start ? messages.challengeFileContent : messages.fileContent(formatClock(fileRun.end))}</p>
+            {hasQueue && start === undefined && <p>{messages.queueNotShared}</p>}
             <PartialLessonNote className={styles.local} />
             {challenge && (
               <label className={controls.choice}>
@@ -105,7 +119,7 @@ export function ShareDialog() {
             )}
             <LinkAndActions link={shownLink}>
               {internals && <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>}
-              <SaveFileButton sharedRun={start ?? (isWhole ? fromStart : whole)} />
+              <SaveFileButton sharedRun={fileRun} />
             </LinkAndActions>
           </div>
         </div>
@@ -128,9 +142,8 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
   const run = useRun();
   const [error, setError] = useState<RunReadError>();
   const save = async () => {
-    const file = await encodeRunFile(await addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.file));
-    if (file.ok) download(fileNameOf(sharedRun), file.value);
-    setError(file.ok ? undefined : file.error);
+    const digested = await addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.file);
+    setError(await downloadRunFile(digested));
   };
   const errorText = error && formatRunReadError(allMessages, error);
   return (

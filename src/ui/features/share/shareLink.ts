@@ -1,4 +1,7 @@
-/** Builds a compact share link. State digests are added only if they do not push its QR code past a size limit. */
+/**
+ * Builds a compact share link, without hidden passwords. State digests are added only if they do not push its QR code past a size
+ * limit.
+ */
 import type { loadRunFormat, SavedRun } from '../../../workers/index.ts';
 import { trimForLink } from '../../persistence/importExport/exportRun.ts';
 
@@ -14,10 +17,11 @@ type Format = Awaited<ReturnType<typeof loadRunFormat>>;
  * @returns undefined if the run is too large for a link
  */
 export function buildShareLink(
-  { encodeRunLink }: Pick<Format, 'encodeRunLink'>,
-  shared: SavedRun,
+  { encodeRunLink, replaceHiddenPasswords }: Pick<Format, 'encodeRunLink' | 'replaceHiddenPasswords'>,
+  original: SavedRun,
   linkTo: (address: string) => string,
 ) {
+  const shared = replaceHiddenPasswords(original).run;
   const linkOf = (run: SavedRun) => {
     const address = encodeRunLink(run);
     return address.ok ? linkTo(address.value) : undefined;

@@ -1,5 +1,6 @@
 /** Asks for the student's name, and offers the work so far as a submission. */
 import { useId, useMemo } from 'react';
+import { submissionWithStandIns } from '../../../assignments/index.ts';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -12,7 +13,10 @@ export function SubmissionExport({ session, instruction }: { readonly session: A
   const texts = useMessages().assignments;
   const { progress } = useAssignmentState(session);
   const instructionId = useId();
-  const submission = useMemo(() => submissionOf(session.digest, session.assignment.title, progress), [session, progress]);
+  const submission = useMemo(() => {
+    const { assignment, digest } = session;
+    return submissionWithStandIns(assignment, submissionOf(digest, assignment.title, progress));
+  }, [session, progress]);
   return (
     <>
       <NameField session={session} instructionId={instructionId} />

@@ -1,11 +1,24 @@
-/** The content and the name of an exported run file. */
+/** Encodes, names and downloads run files. */
 import type { Bytes, Result } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
+import { download } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { thisCopy } from '../../core/thisCopy.ts';
 
 /**
- * Rejects if the format's chunk fails to load.
+ * Downloads a run without its hidden passwords. Rejects if the format's chunk fails to load.
+ * @returns the error that opening the file would give; nothing is downloaded then
+ */
+export async function downloadRunFile(run: SavedRun): Promise<RunReadError | undefined> {
+  const { replaceHiddenPasswords } = await loadRunFormat();
+  const file = await encodeRunFile(replaceHiddenPasswords(run).run);
+  if (!file.ok) return file.error;
+  download(fileNameOf(run), file.value);
+  return undefined;
+}
+
+/**
+ * Keeps every password, for a file that stays in this browser. Rejects if the format's chunk fails to load.
  * @returns the bytes, or the error that opening the file would give
  */
 export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {

@@ -7,7 +7,14 @@ import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { createSession, type SessionAction, type SessionState, stepSession } from '../../../../src/console/index.ts';
 import { ENGLISH, formatHint } from '../../../../src/i18n/index.ts';
-import { decodeRunLink, encodeRunLink, readRunFile, type SavedRun, writeRunFile } from '../../../../src/runs/index.ts';
+import {
+  decodeRunLink,
+  encodeRunLink,
+  readRunFile,
+  replaceHiddenPasswords,
+  type SavedRun,
+  writeRunFile,
+} from '../../../../src/runs/index.ts';
 import type { ConsoleTab, Sessions } from '../../../../src/ui/core/consoles/consoles.ts';
 import { memberAtLine } from '../../../../src/ui/core/consoles/sessionLines.ts';
 import { buildShareLink, MAX_QR_LENGTH } from '../../../../src/ui/features/share/shareLink.ts';
@@ -130,7 +137,7 @@ test('a link has the newest lines, and none of the logs that a client writes', (
   ];
   const session = play([...puts.flat(), ...failing], SESSION);
   const link = buildShareLink(
-    { encodeRunLink },
+    { encodeRunLink, replaceHiddenPasswords },
     exportToPlayhead(runAt(LIVE), { ...SESSIONS, tabs: [{ ...TAB, session }] }, ENGLISH),
     (address) => address,
   );
@@ -151,7 +158,8 @@ test('lines never make a link too long for a QR code', () => {
   const address = encodeRunLink(bare);
   // The page's own URL leaves just this much space.
   const page = 'x'.repeat(MAX_QR_LENGTH - (address.ok ? address.value.length : 0));
-  const linkOf = (saved: SavedRun, before: string) => buildShareLink({ encodeRunLink }, saved, (after) => before + after);
+  const linkOf = (saved: SavedRun, before: string) =>
+    buildShareLink({ encodeRunLink, replaceHiddenPasswords }, saved, (after) => before + after);
   expect(linkOf(run, '')).not.toBe(linkOf(bare, ''));
   expect(linkOf(run, page)).toBe(linkOf(bare, page));
 });

@@ -1,6 +1,6 @@
 /** Result digests are exported with a run if time and space allow, and compared in time order. */
 import { expect, it } from 'vitest';
-import { decodeRunLink, encodeRunLink, type SavedRun } from '../../../../src/runs/index.ts';
+import { decodeRunLink, encodeRunLink, replaceHiddenPasswords, type SavedRun } from '../../../../src/runs/index.ts';
 import { buildShareLink } from '../../../../src/ui/features/share/shareLink.ts';
 import { addResultDigests, lastMatchingTime } from '../../../../src/ui/persistence/importExport/resultDigests.ts';
 import type { RunHistory } from '../../../../src/workers/index.ts';
@@ -45,7 +45,7 @@ it('adds digests to a link only while its QR code gets no denser', { tags: 'long
       run,
       1_000,
     );
-    const link = buildShareLink({ encodeRunLink }, whole, (address) => address);
+    const link = buildShareLink({ encodeRunLink, replaceHiddenPasswords }, whole, (address) => address);
     const read = decodeRunLink(link ?? '');
     return read.ok ? read.value.run.digests.length : undefined;
   };

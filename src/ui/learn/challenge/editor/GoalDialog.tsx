@@ -10,6 +10,7 @@ import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
 import { DialogActions } from '../../../components/DialogActions.tsx';
 import content from '../../../components/dialogContent.module.css';
+import { PasswordNote } from '../../../components/PasswordNote.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useLanguage, useRun } from '../../../core/hooks.ts';
@@ -33,7 +34,7 @@ export function GoalDialog() {
   const run = useRun();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => run.pause(), [run]);
-  const [playhead] = useState(() => startAtPlayhead(run));
+  const [playhead] = useState(() => startAtPlayhead(run, app.sessions(run), messages));
   const [earlier] = useState(() => startOfChallenge(run));
   const [isMoved, setMoved] = useState(false);
   const start = isMoved || earlier === undefined ? playhead : earlier;
@@ -74,6 +75,7 @@ export function GoalDialog() {
   return (
     <Dialog title={texts.title} size="page" onClose={close}>
       <p className={content.intro}>{texts.lead(formatClock(start.run.end))}</p>
+      {start.passwords && <PasswordNote exports={[start.passwords]} className={content.intro} />}
       <form id={formId} ref={form} className={styles.form} onSubmit={submit}>
         {earlier !== undefined && earlier.run.end !== playhead.run.end && (
           <label className={`${controls.choice} ${styles.wide}`}>
