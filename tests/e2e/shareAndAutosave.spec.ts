@@ -105,7 +105,7 @@ test('a link opens the same state in another browser, with command history and w
   const link = await field.inputValue();
   await page.getByRole('checkbox', { name: 'Play from the start' }).check();
   await expect(field).not.toHaveValue(link);
-  await expect(page.getByText(/plays this run from the start to \d/)).toBeVisible();
+  await expect(page.getByText(/up to \d.*, and plays it from the start/)).toBeVisible();
   const fromStart = await field.inputValue();
 
   await resetBrowser(page);
