@@ -74,7 +74,7 @@ describe.each(Object.entries(THEMES))('the %s theme', (_, selectors) => {
     { prefix: 'term-fill', neighbours: 14, anyTwo: 3.5 },
   ])('--$prefix-N', ({ prefix, neighbours, anyTwo }) => {
     const colour = (term: number) => token(`${prefix}-${term}`);
-    const closerThan = (least: number, pairs: typeof PAIRS, vision: Parameters<typeof difference>[2]) =>
+    const closerThan = (least: number, pairs: Readonly<typeof PAIRS>, vision: Parameters<typeof difference>[2]) =>
       pairs.filter(([a, b]) => !(difference(colour(a), colour(b), vision) >= least));
 
     it.each(Object.entries(VISIONS))('tells terms apart with %s vision', (_, vision) => {
@@ -85,6 +85,18 @@ describe.each(Object.entries(THEMES))('the %s theme', (_, selectors) => {
     it('sets the first four terms, and terms 2 and 5, well apart', () => {
       const pairs = PAIRS.filter(([a, b]) => b <= 4 || (a === 2 && b === 5));
       expect(closerThan(19, pairs, VISIONS.normal)).toEqual([]);
+    });
+
+    it('sets terms 1 and 6, and terms 3 and 5, well apart, which Figure 7 compares', () => {
+      const pairs = [
+        [1, 6],
+        [3, 5],
+      ] as const;
+      expect(closerThan(27, pairs, VISIONS.normal)).toEqual([]);
+    });
+
+    it('has no colour like the yellow of a mention', () => {
+      expect(TERMS.filter((term) => !(difference(colour(term), token('mention'), VISIONS.normal) >= 12))).toEqual([]);
     });
 
     it('has no colour like the fault red', () => {
