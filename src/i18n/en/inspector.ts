@@ -101,6 +101,7 @@ export const inspector = {
   /** Read by screen readers in place of the arrow between an old and a new value. */
   becomes: 'becomes',
   ms: (ms: string) => `${ms} ms`,
+  index: (index: number) => `index ${index}`,
   entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
   moreEntries: (count: number) => `and ${count} more`,
   showRequest: 'Show the request',

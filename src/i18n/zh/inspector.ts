@@ -39,6 +39,7 @@ export const inspector: typeof english = {
   },
   becomes: '变为',
   ms: (ms) => `${ms} ms`,
+  index: (index) => `索引 ${index}`,
   entry: (index, term) => `索引 ${index}、任期 ${term} 的条目`,
   moreEntries: (count) => `另有 ${count} 条`,
   showRequest: '查看请求',

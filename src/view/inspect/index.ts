@@ -6,3 +6,4 @@ export type { Handling, StateField } from './handling.ts';
 export { type LinkFault, linkFaultsAt } from './linkFaults.ts';
 export { type MessageDetails, type MessageName, messageDetails } from './messageDetails.ts';
 export type { FieldMeaning, MessageField } from './messageFields.ts';
+export { raftStateIn } from './pendingFaults.ts';

@@ -1,7 +1,7 @@
 /** Public API of Figure 2's rules. */
 
 export { brokenUse, firstBrokenDecision } from './brokenUse.ts';
-export type { Decision, Figure2State, IndexRange, RuleUse, RuleUseOf } from './decision.ts';
+export type { Decision, Figure2State, IndexRange, PersistentState, RuleUse, RuleUseOf } from './decision.ts';
 export { decisionOf } from './decisionOf.ts';
 export { figure2StateOf, storedStateOf } from './figure2State.ts';
 export { decisionOfEvent, decisionOfFlight, decisionsOfStep, findUse } from './findDecisions.ts';

@@ -4,14 +4,16 @@
  *
  * @module-tag long
  */
-import { expect, it, vi } from 'vitest';
-import type { Action } from '../../../../src/sim/index.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { type Action, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { voteSubject } from '../../../../src/ui/core/inspectorSubjects.ts';
 import type { Selectable } from '../../../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
-import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
+import { formatMs } from '../../../../src/ui/regions/panels/inspector/parts/useInspectorTexts.ts';
+import { type Flight, linkFaultsAt, memberRevision } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { listenToAnnouncer } from '../../announcements.ts';
@@ -207,4 +209,73 @@ it('blames a link’s fault only on the actions that are still in effect', () =>
   const journal = actions.map((action, order) => ({ action, order, at: order }));
   const activeFaults = journal.map(({ at }) => linkFaultsAt(journal, at, links).map(({ ref }) => ref.at));
   expect(activeFaults).toEqual([[0], [0, 1], [0, 1, 2], [0, 1, 2], [1, 2], [1], []]);
+});
+
+it('has only the term in an entry’s cell, and its index beside it', async () => {
+  const { run, select, shows, cells } = await open('open');
+  const revision = Math.max(...run.frame().members.map((member) => memberRevision(run.frame(), member) ?? 0));
+  const index = run.frame().highestCommitIndex;
+  select({ type: 'revision', revision });
+  await shows(ENGLISH.inspector.entry(index, 2));
+  expect(cells('li button').slice(1, 3)).toEqual([`index ${index}`, '2']);
+});
+
+describe('a fault that waits for Play', () => {
+  /** n3 leads. */
+  async function inspect(item: Selectable, ...lines: readonly string[]) {
+    const { run, enter } = openCluster(3, {}, { actsAtOnce: false });
+    for (const line of lines) await enter(line);
+    const inspector = await open('open', run);
+    inspector.select(item);
+    const lacks = (text: string) => vi.waitFor(() => expect(inspector.text()).not.toContain(text), { timeout: WAIT_TIMEOUT_MS });
+    return { ...inspector, lacks };
+  }
+  const texts = ENGLISH.inspector.member;
+
+  it('shows a crashed member as down, without the entry that was only in its memory', async () => {
+    const { run, shows, text } = await inspect({ type: 'member', member: 3 });
+    const stored = run.frame().highestCommitIndex;
+    run.act(put(20, 3, 'a', '1'));
+    while (run.frame().members[2]?.log.end === stored + 1) await run.advanceTo(run.live() + 500);
+    await shows(texts.position(stored + 1, 1));
+    await shows('Why is n3');
+    run.act({ type: 'crash', member: 3 });
+    await shows(texts.position(stored, 1));
+    expect(text()).toContain(texts.down);
+    expect(text()).not.toMatch(/leader|commitIndex/);
+  });
+
+  it('shows a pause, its end and an election timeout', async () => {
+    const { run, shows, lacks } = await inspect({ type: 'member', member: 1 });
+    await shows(texts.electionTimer);
+    run.act({ type: 'pause', member: 1 });
+    await shows(texts.paused);
+    run.act({ type: 'resume', member: 1 });
+    await lacks(texts.paused);
+    run.act({ type: 'timeoutFirst', member: 1 });
+    await shows(formatMs(1.2 * SECOND));
+    run.act({ type: 'electionTimeout', members: [1] });
+    await shows(texts.expiresIn(formatMs(0), formatMs(1.2 * SECOND)));
+  });
+
+  it('ends the stall of a repaired disk', async () => {
+    const { run, shows, lacks } = await inspect({ type: 'member', member: 1 }, 'fault disk 1 stall', 'put a 1');
+    await shows(texts.fsync + texts.stalled);
+    run.act({ type: 'disk', member: 1 });
+    await lacks(texts.fsync + texts.stalled);
+  });
+
+  it('does not explain the cut of a healed link', async () => {
+    const { run, shows, lacks } = await inspect({ type: 'link', a: 1, b: 2 }, 'fault cut 1-2');
+    await shows(ENGLISH.inspector.link.why(true));
+    run.act({
+      type: 'heal',
+      cause: 'all',
+      links: [
+        [1, 2],
+        [2, 1],
+      ],
+    });
+    await lacks(ENGLISH.inspector.link.why(true));
+  });
 });

@@ -5,10 +5,10 @@ import { memberName } from '../../../../base/index.ts';
 import { formatRange } from '../../../../i18n/index.ts';
 import { type Figure2State, type MemberFrame, membershipStatusOf } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useTimedFrame } from '../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useFrame } from '../../../core/hooks.ts';
 import { MemberSelect } from '../shared/MemberSelect.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
+import { useFigure2State } from '../shared/useFigure2State.ts';
 import styles from './MemberState.module.css';
 
 /** As many as fit a column of the maximized panel. */
@@ -16,8 +16,7 @@ const PEERS_PER_TABLE = 4;
 
 export function MemberState({ member: requested }: { readonly member: number }) {
   const texts = useMessages().rules.state;
-  const playhead = useTimedFrame((frame) => frame.time);
-  const answer = useHistoryQuery(`${requested} ${playhead}`, (run, time) => run.query('figure2State', time, requested));
+  const answer = useFigure2State(requested);
   // The name changes together with the values.
   const { member = requested, running: state, persistent: stored } = answer ?? {};
   const voteOf = (vote: number) => (vote === 0 ? texts.none : memberName(vote));

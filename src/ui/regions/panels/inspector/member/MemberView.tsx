@@ -10,12 +10,14 @@ import {
   membersValue,
   numberValue,
   ROLE_OF,
+  raftStateIn,
   stopLabelOf,
   termValue,
 } from '../../../../../view/index.ts';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
 import { usePublishedFrame, useRunState } from '../../../../core/hooks.ts';
 import { showMemberInStore } from '../../../../core/storeNavigation.ts';
+import { useFigure2State } from '../../shared/useFigure2State.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Field, Fields, LinkButton, Section } from '../parts/parts.tsx';
@@ -27,23 +29,32 @@ import { ProgressDetails, ProgressTable } from './ProgressTable.tsx';
 import { Timers } from './Timers.tsx';
 
 export function MemberView({ member }: { readonly member: number }) {
-  const shown = usePublishedFrame((frame) => frame.members[member - 1]);
+  const frame = usePublishedFrame((current) => current);
+  const shown = frame.members[member - 1];
   const answer = useQueryAtPlayhead((run, time) => run.query('raftState', time, member));
   if (shown === undefined || answer === undefined) return <Pending isMissing={shown === undefined} />;
-  if (answer.result === undefined) return <StoppedMember shown={shown} />;
-  return <RunningMember shown={shown} state={answer.result} playhead={answer.playhead} />;
+  const { result, playhead } = answer;
+  if (result === undefined || shown.health !== 'up') return <StoppedMember shown={shown} isCrashPending={result !== undefined} />;
+  const state = frame.time === playhead ? raftStateIn(frame, result) : result;
+  return <RunningMember shown={shown} state={state} playhead={playhead} />;
 }
 
-function StoppedMember({ shown }: { readonly shown: MemberFrame }) {
+interface StoppedProps {
+  readonly shown: MemberFrame;
+  /** The historian still has it running, and would explain its role. */
+  readonly isCrashPending: boolean;
+}
+
+function StoppedMember({ shown, isCrashPending }: StoppedProps) {
   const texts = useInspectorTexts().member;
   const { stage } = useMessages();
   const member = shown.ordinal;
-  const stored = useQueryAtPlayhead((run, time) => run.query('figure2State', time, member))?.result?.persistent;
+  const stored = useFigure2State(member)?.persistent;
   return (
     <InspectorView
       title={shown.name}
       subtitle={stage[shown.health === 'threw' ? 'threw' : (stopLabelOf(shown)?.type ?? idleState(shown))]}
-      questions={<WhyLink subject={{ type: 'role', member }} />}
+      questions={!isCrashPending && <WhyLink subject={{ type: 'role', member }} />}
     >
       <p>{texts.down}</p>
       <Removal shown={shown} />

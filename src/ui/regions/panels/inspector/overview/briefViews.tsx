@@ -8,9 +8,11 @@ import {
   entriesValue,
   entryOfRevision,
   isCut,
+  isLinked,
   islandAbility,
   isWalled,
   type LinkFault,
+  linkDelayOf,
   linkFaultsAt,
   linksWithRules,
 } from '../../../../../view/index.ts';
@@ -31,7 +33,10 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   const messages = useMessages();
   const { stage } = messages;
   const frame = usePublishedFrame((current) => current);
-  const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]);
+  // The journal lacks a heal that waits for playback to resume.
+  const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]).filter(({ action }) =>
+    action.type === 'cut' ? !isLinked(frame, a, b) : linkDelayOf(frame, a, b) !== undefined,
+  );
   const direction = (from: number, to: number) => {
     const latency = frame.faults.latencies[`${from}>${to}`];
     const state = isCut(frame, from, to)

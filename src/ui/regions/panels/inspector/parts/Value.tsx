@@ -139,8 +139,9 @@ function EntryLink({
     <li className={styles.entryLink} title={command}>
       <InspectLink item={{ type: 'entry', term, index }}>
         <span className="visually-hidden">{texts.entry(index, term)} </span>
+        <span aria-hidden="true">{texts.index(index)}</span>
         <span className={styles.entry} data-hue={termHue(term)} aria-hidden="true">
-          {messages.log.position(term, index)}
+          {term}
         </span>
         {showsCommand && (
           <span className={styles.command} translate="no">
