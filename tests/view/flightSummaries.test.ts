@@ -11,7 +11,7 @@ import { seedsOf } from '../scale.ts';
 import { openInlineRun } from '../ui/inlineRun.ts';
 import { rulesRun } from './rules/rulesRun.ts';
 
-test('messages in flight have the entries, commit index and refusals of the real ones', () => {
+test('messages in flight have the entries, preceding entry, commit index and refusals of the real ones', () => {
   const problems: string[] = [];
   const checked = new Set<string>();
   // In seeds 8 and 9, senders change their logs and terms while their messages wait for an fsync.
@@ -33,12 +33,14 @@ test('messages in flight have the entries, commit index and refusals of the real
         problems.push(`seed ${seed}: no summary of ${JSON.stringify(event)}`);
         continue;
       }
-      const { kind, entryTerm, commitIndex = 0, index } = summary.flight;
+      const { kind, entryTerm, prevTerm, commitIndex = 0, index, count } = summary.flight;
       const check = (isRight: boolean) => {
         checked.add(kind);
         if (!isRight) problems.push(`seed ${seed}: ${JSON.stringify(summary)}, commit ${event.message.commit}`);
       };
       if (kind === 'append') check(entryTerm === event.message.entries.at(-1)?.term);
+      if (kind === 'append' || kind === 'commit')
+        check(index - count === event.message.index && prevTerm === event.message.logTerm);
       if (kind === 'commit' && commitIndex <= index) {
         const together = sent.filter(({ at, message }) => at === event.at && message.to === event.message.to);
         check(together.some(({ message }) => message.commit === commitIndex));

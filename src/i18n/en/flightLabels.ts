@@ -4,6 +4,8 @@ export const flightLabels = {
   term: (term: number) => `term ${term}`,
   commit: (index: number) => `commit ${index}`,
   noEntries: 'no entries',
+  /** The prevLogIndex and prevLogTerm of an AppendEntries. */
+  after: (index: number, term: number) => (index === 0 ? 'from the start' : `after ${index} (term ${term})`),
   has: (index: number) => `has ${index}`,
   reply: 'reply',
   rejected: 'rejected',

@@ -13,7 +13,7 @@ export function withContents(fold: Fold, flight: Flight): Flight {
   const sender = fold.members[from - 1];
   const receiver = fold.members[to - 1];
   if (sender === undefined || receiver === undefined) return flight;
-  if (kind === 'append') return { ...flight, entryTerm: leaderEntryTerm(sender, flight) };
+  if (kind === 'append') return { ...flight, entryTerm: leaderEntryTerm(sender, flight), prevTerm: prevTermOf(sender, flight) };
   const progress = receiver.progress[from - 1];
   if (kind === 'ack' && flight.term === receiver.term && progress?.state === 'replicate' && progress.match >= index)
     return { ...flight, isRedundant: true };
@@ -26,7 +26,12 @@ export function withContents(fold: Fold, flight: Flight): Flight {
   if (kind !== 'commit' && kind !== 'voteRefused' && kind !== 'preVoteRefused') return flight;
   fold.justSent = [...(fold.justSent ?? []).filter(({ sentAt }) => sentAt === flight.sentAt), flight];
   if (kind === 'commit')
-    return { ...flight, commitIndex: sender.commitIndex, isRedundant: bringsNothing(fold, flight, sender, receiver) };
+    return {
+      ...flight,
+      prevTerm: prevTermOf(sender, flight),
+      commitIndex: sender.commitIndex,
+      isRedundant: bringsNothing(fold, flight, sender, receiver),
+    };
   const oldest = sender.unsentRefusals?.find(({ candidate }) => candidate === to);
   sender.unsentRefusals = sender.unsentRefusals?.filter((each) => each !== oldest);
   return { ...flight, refusal: oldest?.refusal };
@@ -44,8 +49,12 @@ function bringsNothing({ flights }: Fold, { to, term, index }: Flight, leader: F
 /**
  * The term of the entry at `index` while the member led `term`. A leader only appends, and only entries of its own term. Raft §5.3.
  */
-function leaderEntryTerm({ elected, log }: FoldedMember, { term, index }: Flight): number {
+function leaderEntryTerm({ elected, log }: FoldedMember, { term, index }: Pick<Flight, 'term' | 'index'>): number {
   return logTerm(elected?.term === term ? elected.log : log, index) || term;
+}
+
+function prevTermOf(leader: FoldedMember, { term, index, count }: Flight): number {
+  return index === count ? 0 : leaderEntryTerm(leader, { term, index: index - count });
 }
 
 /** A commit or refusal row follows the rows of the messages that were sent in the same step. */

@@ -204,6 +204,8 @@ export interface Flight {
   readonly carriesRead: boolean;
   /** Appends and their rejections: the term of the sender's entry at `index` when it created the message; 0 = it had none. */
   readonly entryTerm?: number;
+  /** Appends, with or without entries: prevLogTerm. Their prevLogIndex is `index - count`. */
+  readonly prevTerm?: number;
   /** Appends without entries: the sender's commit index, which the last of the appends that it sent together carries. */
   readonly commitIndex?: number;
   /** Rejected votes and pre-votes: the reason. */

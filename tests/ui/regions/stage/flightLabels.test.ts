@@ -69,6 +69,22 @@ describe('the words', () => {
     );
   });
 
+  test('name the entry that an AppendEntries follows, but only while playback is paused', () => {
+    const plan = planAround(layoutStage(5, { width: 900, height: 600 }));
+    const wordsOf = (flight: Partial<Flight>, speed: number | 'paused', messages: Messages = ENGLISH) => {
+      const frame = frameWith({ term: 6, ...flight });
+      const [group] = createLabeller(plan, messages)(frame, 5_000, speed);
+      return group?.label?.parts.map(({ text }) => text).join(' ');
+    };
+    const append = { kind: 'append', index: 4, count: 1, prevTerm: 5 } as const;
+    expect(wordsOf(append, 'paused')).toBe('AppendEntries 4 after 3 (term 5)');
+    expect(wordsOf(append, 'paused', zh)).toBe('AppendEntries 4 前一条：3（任期 5）');
+    expect(wordsOf(append, SLOW)).toBe('AppendEntries 4');
+    expect(wordsOf({ ...append, count: 4, prevTerm: 0 }, 'paused')).toBe('AppendEntries 1–4 from the start');
+    const probe = { kind: 'commit', index: 3, count: 0, prevTerm: 5, commitIndex: 4 } as const;
+    expect(wordsOf(probe, 'paused')).toBe('AppendEntries no entries after 3 (term 5)');
+  });
+
   test('give the reason for a refusal', () => {
     const refusal = {
       type: 'newerLog',

@@ -13,7 +13,7 @@ interface LabelStop extends Point {
 export interface FlightLabel extends Box {
   /** Id of the message that carries it. */
   readonly flight: number;
-  /** The name, and the detail if it has one; one row high, and relative to the label. */
+  /** The name, and its detail and note if it has them; each one row high, and relative to the label. */
   readonly parts: readonly (Omit<Rect, 'height'> & { readonly text: string; readonly isDetail?: boolean })[];
   /** Set if the detail is a log entry, which is drawn like its cell. */
   readonly entryTerm: number | undefined;

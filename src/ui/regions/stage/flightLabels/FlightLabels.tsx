@@ -56,12 +56,16 @@ export function FlightLabels({ plan, onChange }: FlightLabelsProps) {
   return (
     groups.length > 0 && (
       <ul className="visually-hidden" aria-label={texts.title}>
-        {groups.map(({ key, text, flights, label }) => (
+        {groups.map(({ key, text, note, flights, label }) => (
           <li
             key={key}
             data-flight-label={label && [label.start.x, label.start.y, label.width, label.height].map(Math.round).join()}
           >
-            {texts.route(names(flights.map(({ from }) => from)), names(flights.map(({ to }) => to)), text.join(' ').trim())}
+            {texts.route(
+              names(flights.map(({ from }) => from)),
+              names(flights.map(({ to }) => to)),
+              [...text, note].join(' ').trim(),
+            )}
           </li>
         ))}
       </ul>

@@ -4,12 +4,14 @@ import { type Flight, type Frame, summarizeFlights, topicOf } from '../../../../
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { isReply } from '../canvas/messageMarks.ts';
 import type { FlightPosition } from '../geometry/flightPosition.ts';
-import { type FlightText, flightText } from './labelText.ts';
+import { type FlightText, flightText, previousEntryText } from './labelText.ts';
 
 /** Requests of one sender, or replies to one receiver, that say the same. */
 export interface FlightGroup {
   readonly key: string;
   readonly text: FlightText;
+  /** A further row, which only a paused picture leaves time to read. */
+  readonly note?: string | undefined;
   readonly flights: readonly Flight[];
 }
 
@@ -36,6 +38,7 @@ export function groupFlights(
   fateOf: (flight: Flight) => FlightPosition['fate'] | undefined,
   messages: Messages,
   drawn: Drawn = DEFAULT_DRAWN,
+  hasNotes = false,
 ): readonly FlightGroup[] {
   const groups = new Map<string, FlightGroup & { readonly flights: Flight[] }>();
   const visible = flights.filter((flight) => fateOf(flight) !== undefined);
@@ -43,8 +46,9 @@ export function groupFlights(
     const { flight } = summary;
     const text = flightText(summary, messages, drawn);
     if (text.join('') === '') continue;
-    const key = [isReply(flight.kind) ? flight.to : flight.from, flight.kind, ...text].join('|');
-    const group = groups.get(key) ?? { key, text, flights: [] };
+    const note = hasNotes ? previousEntryText(flight, messages, drawn) : undefined;
+    const key = [isReply(flight.kind) ? flight.to : flight.from, flight.kind, ...text, note].join('|');
+    const group = groups.get(key) ?? { key, text, note, flights: [] };
     group.flights.push(flight);
     groups.set(key, group);
   }
@@ -56,7 +60,11 @@ export function groupFlights(
     const alive = group.flights.filter((flight) => fateOf(flight) !== 'dead');
     if (alive.length > 0) moving.push({ ...group, flights: alive });
     else if (drawn.prompt || !group.flights.every(isVoteToCrashed))
-      lost.push({ ...group, key: `${group.key}|lost`, text: [messages.flightLabels.lost(group.text[0] || group.text.join(''))] });
+      lost.push({
+        flights: group.flights,
+        key: `${group.key}|lost`,
+        text: [messages.flightLabels.lost(group.text[0] || group.text.join(''))],
+      });
   }
   return [...moving, ...lost];
 }

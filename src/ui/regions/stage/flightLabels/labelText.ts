@@ -1,6 +1,6 @@
 /** Words the label of a message, in the names of the Raft paper or in everyday words. */
 import { explainUse, formatRange, type Messages } from '../../../../i18n/index.ts';
-import { type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
+import { type Flight, type FlightSummary, formatCallFrame } from '../../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../../core/views/drawnParts.ts';
 import { cellText, isWrite } from '../../log/cellText.ts';
 import { shorterPaths } from '../geometry/fitText.ts';
@@ -14,6 +14,12 @@ const MAX_CHARS = 16;
 /** Drops whole segments from the start of a key, so that it need not be cut within a word. */
 function fitPath(text: string, maxLength: number): string {
   return shorterPaths(text).reduce((kept, shorter) => (kept.length <= maxLength ? kept : shorter), text);
+}
+
+/** Names the entry that an AppendEntries follows. Undefined for other messages, and in a picture that leaves out such details. */
+export function previousEntryText({ index, count, prevTerm }: Flight, messages: Messages, drawn: Drawn): string | undefined {
+  const isDrawn = drawn.messageLabels && drawn.terms && drawn.notes;
+  return isDrawn && prevTerm !== undefined ? messages.flightLabels.after(index - count, prevTerm) : undefined;
 }
 
 export function flightText(

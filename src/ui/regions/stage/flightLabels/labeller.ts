@@ -47,10 +47,8 @@ export function createLabeller(
       // While playing, a lost message fades before a new label could be read.
       return isPlaying && fate === 'dead' ? undefined : fate;
     };
-    const wanted = groupFlights(frame, drawnFlights(readableFlights(frame, speed), drawn), fateOf, messages, drawn).slice(
-      0,
-      MAX_GROUPS,
-    );
+    const flights = drawnFlights(readableFlights(frame, speed), drawn);
+    const wanted = groupFlights(frame, flights, fateOf, messages, drawn, !isPlaying).slice(0, MAX_GROUPS);
     const before = new Map(groups.map((group) => [group.key, group]));
     const kept = wanted.map((group) => (isContinued ? keep(before.get(group.key), group) : undefined));
     const placed = kept.flatMap((group) => group?.label ?? []);

@@ -3,9 +3,8 @@
  * would take it onto a member, a cut or another label. Candidates are compared at a few sample times.
  */
 import { type Flight, memoize } from '../../../../view/index.ts';
-import { textWidth } from '../../../core/format/textWidth.ts';
 import { isReply } from '../canvas/messageMarks.ts';
-import { type FlightLabel, labelRectAt, labelRowHeight, leaderLine } from '../canvas/paintLabels.ts';
+import { type FlightLabel, labelRectAt, leaderLine } from '../canvas/paintLabels.ts';
 import { isClear, WALL_CLEARANCE } from '../geometry/labelPlacer.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { crownAndTextRect } from '../geometry/memberBounds.ts';
@@ -27,6 +26,7 @@ import {
   type Segment,
 } from '../geometry/primitives.ts';
 import type { FlightGroup } from './groupFlights.ts';
+import { formsOf } from './labelForms.ts';
 
 export interface FlightLabelScene {
   readonly layout: StageLayout;
@@ -48,15 +48,12 @@ export interface PlacedFlightLabel extends FlightLabel {
 }
 
 const SAMPLES = 8;
-const MIN_WRAPPED_CHARS = 13;
 const MAX_COPIES = 4;
 const DIRECTIONS = [0, 180, 90, 270, 45, 135, 225, 315, 20, 160, 200, 340].map((degrees) => polar(1, degrees));
 /** From the centre of a mark to its label, in marks. */
 const DISTANCES = { playing: [0.55, 1.1], paused: [0.55, 1.1, 1.8, 2.8, 4.2] } as const;
 /** The cost of each flaw, as a distance from the mark, in marks. */
 const COST = {
-  twoRows: 0.3,
-  nameOnly: 9,
   hiddenMark: 4,
   onOtherLink: 4,
   // While playing, there is no time to follow the label's line, so the message would seem to have crossed.
@@ -164,26 +161,6 @@ function crossesMember(line: Segment, layout: StageLayout): boolean {
 function copiesOf({ flights }: FlightGroup, previous: FlightLabel | undefined): readonly Flight[] {
   const rank = (flight: Flight) => (flight.id === previous?.flight ? 0 : flight.lostAt === undefined ? 1 : 2);
   return flights.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_COPIES);
-}
-
-/** On one row, on two, and without the detail. An entry is a part of its own, because it is drawn as a cell. */
-function formsOf({ text: [name, detail], flights }: FlightGroup, layout: StageLayout) {
-  const height = labelRowHeight(layout);
-  const widthOf = (text: string) => Math.ceil(textWidth(text, layout) + 0.5 * layout.fontSize);
-  const inRow = (cost: number, ...texts: readonly string[]) => {
-    const parts = texts.map((text, i) => ({ text, x: i * widthOf(name), y: 0, width: widthOf(text), isDetail: text === detail }));
-    return { cost, parts, width: parts.reduce((sum, part) => sum + part.width, 0), height };
-  };
-  const stacked = (...texts: readonly string[]) => {
-    const width = Math.max(...texts.map(widthOf));
-    return { cost: COST.twoRows, parts: texts.map((text, i) => ({ text, x: 0, y: i * height, width })), width, height: 2 * height };
-  };
-  const isEntry = flights[0]?.kind === 'append';
-  if (name === '') return [inRow(0, detail ?? '')];
-  if (detail !== undefined)
-    return [isEntry ? inRow(0, name, detail) : inRow(0, `${name} ${detail}`), stacked(name, detail), inRow(COST.nameOnly, name)];
-  const space = isEntry || name.length < MIN_WRAPPED_CHARS ? -1 : name.indexOf(' ', name.length / 3);
-  return space < 0 ? [inRow(0, name)] : [inRow(0, name), stacked(name.slice(0, space), name.slice(space + 1))];
 }
 
 /** Where a message, all marks and the other labels are, from now until it stops or arrives. */
