@@ -94,7 +94,7 @@ test('on a phone, the header of each activity is in view, whichever tab was open
 for (const query of ['?', '?seed=7&'])
   test(`Back leads from ${query}lesson=L05 to the student's branch of L01, and Forward returns`, async ({ page }) => {
     const expectLesson = (id: string) =>
-      page.waitForFunction((text) => sessionStorage.getItem('etcdscope.lesson')?.includes(text), id);
+      page.waitForFunction((text) => JSON.parse(sessionStorage.getItem('etcdscope.tab.state') ?? '{}').lesson?.id === text, id);
     const typed = () =>
       inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'call' && action.text.includes('mine')));
     await openUnseeded(page, `./${query}lesson=L01`);

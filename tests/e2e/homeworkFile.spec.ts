@@ -61,7 +61,6 @@ test('homework in one file', async ({ page }) => {
     await button(page, 'B No').click();
     await button(page, 'Submit answer').click();
     await page.reload();
-    await page.getByRole('button', { name: 'Tasks', exact: true }).click();
     await button(page, 'Hand in…').click();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Ann');
     return save(page, 'Save as file');

@@ -13,6 +13,7 @@ test('a lesson is typed key by key, survives a reload, and is never shared with 
   const stored = (key: string) => page.evaluate((name) => localStorage.getItem(`etcdscope.${name}.1`) ?? '', key);
   const draft = async () => JSON.parse(await stored('lessonDrafts'))[0].text;
   const caption = page.locator('[data-marked]');
+  const tabState = () => page.evaluate(() => sessionStorage.getItem('etcdscope.tab.state'));
   await openUnseeded(page);
   await whenAutosaving(page);
 
@@ -22,7 +23,7 @@ test('a lesson is typed key by key, survives a reload, and is never shared with 
     await page.reload();
     await expect(page.getByRole('textbox', { name: 'Note' })).toHaveValue('Half a thou');
     await page.getByRole('button', { name: 'Cancel' }).click();
-    expect(await page.evaluate(() => sessionStorage.getItem('etcdscope.noteDraft'))).toBeNull();
+    await expect.poll(tabState).not.toContain('Half a thou');
   });
 
   await test.step('Tab stays in the editor, and completes; after Escape it leaves', async () => {
@@ -62,6 +63,6 @@ test('a lesson is typed key by key, survives a reload, and is never shared with 
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Close the editor' }).click();
     await expect(caption).toContainText('Good');
-    expect(await page.evaluate(() => sessionStorage.getItem('etcdscope.lessonEditor'))).toBeNull();
+    await expect.poll(tabState).not.toContain('lessonEditor');
   });
 });

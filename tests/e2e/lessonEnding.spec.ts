@@ -44,4 +44,11 @@ test('a wrong answer gets no tick until it has been reviewed', async ({ page }) 
 
   await page.getByRole('button', { name: 'Practice exercises' }).click();
   await expect(page.getByRole('dialog').locator(`[data-prerequisite="${id}"]`).first()).toBeAttached();
+
+  await test.step('a reload keeps Practice, and the ending below it', async () => {
+    await page.reload();
+    await expect(page.getByRole('dialog').locator(`[data-prerequisite="${id}"]`).first()).toBeAttached();
+    await page.keyboard.press('Escape');
+    await expect(score).toHaveText('You got 1 of 1 question right.');
+  });
 });

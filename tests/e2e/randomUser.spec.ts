@@ -28,6 +28,22 @@ const test = base.extend<object, { buildUrl: string }>({
 const FIRST_SEED = (PROPERTY_SEED - 1) * URLS_BY_KIND.length;
 
 const REPLAYS: Record<string, readonly Step[]> = {
+  'a reload keeps the invitation, the wait for the first action, and the choices in a panel': [
+    ['resize', 1536, 730],
+    ['open', ''],
+    ['press', '4'],
+    ['click', 'button Minimum level'],
+    ['press', 'End'],
+    ['press', 'Enter'],
+    ['reload'],
+  ],
+  'a reload does not reopen the panel of a violation': [
+    ['resize', 1536, 730],
+    ['open', '?lab=read-before-first-commit'],
+    ['press', '5'],
+    ['pause'],
+    ['reload'],
+  ],
   'the mark of a failed phase keeps clear of the phase before it': [
     ['resize', 901, 584],
     ['open', '?scene=splitVote'],

@@ -84,7 +84,7 @@ test('the single file runs from disk with a worker per member, and requests noth
     await guide.locator('a[href$="lectures.html"]').first().click();
     await guide.locator('a[href="?lesson=L05"]').first().click();
     await ready(guide);
-    await expect.poll(() => guide.evaluate(() => sessionStorage.getItem('etcdscope.lesson'))).toContain('L05');
+    await expect.poll(() => guide.evaluate(() => sessionStorage.getItem('etcdscope.tab.state'))).toContain('L05');
   });
   expect(problems).toEqual([]);
 });

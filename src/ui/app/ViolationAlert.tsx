@@ -1,8 +1,9 @@
 /** Opens the invariants panel when playback stops at a violation, and tells screen readers. */
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import { useAnnouncement } from '../core/announcer/useAnnouncement.ts';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { useClusterKey, useRunState } from '../core/hooks.ts';
+import { useKeptFlag } from '../core/keptState.ts';
 import { useLatestViolation } from '../core/useLatestViolation.ts';
 
 export function ViolationAlert(): undefined {
@@ -12,16 +13,16 @@ export function ViolationAlert(): undefined {
   const latest = useLatestViolation();
   const stoppedAt = useRunState((state) => state.stoppedAt);
   const isViolated = useRunState((state) => state.phase === 'ready') && latest?.isRisk === false;
-  const shownClusterKey = useRef(0);
+  const [wasShown, markAsShown] = useKeptFlag('violation.wasShown', clusterKey);
   useEffect(() => {
     if (stoppedAt !== undefined) showInvariants(app);
   }, [app, stoppedAt]);
   // A run may open after its violation, and then has no stop.
   useEffect(() => {
-    if (!isViolated || shownClusterKey.current === clusterKey) return;
-    shownClusterKey.current = clusterKey;
+    if (!isViolated || wasShown) return;
+    markAsShown();
     showInvariants(app);
-  }, [app, isViolated, clusterKey]);
+  }, [app, isViolated, wasShown, markAsShown]);
   const isStopped = latest !== undefined && latest.violation.time === stoppedAt;
   useAnnouncement(isStopped && texts.stopped(texts.names[latest.invariant]));
 }

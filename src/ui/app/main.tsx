@@ -4,7 +4,7 @@
  * other pages instead.
  */
 import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
-import { playLessonFiles, resumeLesson } from '../learn/lessons/openLesson.ts';
+import { playLessonFiles } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import {
@@ -29,9 +29,10 @@ import { supportPageTranslation } from '../core/rendering/pageTranslation.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { classRecord } from '../learn/classroom/storedClass.ts';
-import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
+import { readTab } from '../persistence/storedTab.ts';
 import { createBrowserHistory } from '../session/browserHistory.ts';
 import { currentOpenRequest } from '../session/openRequests.ts';
 import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
@@ -39,8 +40,8 @@ import { showsWelcome } from './firstVisit.ts';
 import { preparePrinting } from './layouts/printing.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { linkKindOf, showOpeningNotice } from './openingNotice.ts';
-import { persistEditors } from './persistEditors.ts';
 import { resumeRestoredActivities } from './resumeActivity.ts';
+import { continuedPart, keepTab, restoreStores, resumeActivities } from './resumeTab.ts';
 import { createScriptingApi } from './scriptingApi.ts';
 import {
   enableAutosave,
@@ -92,8 +93,10 @@ else if (canStart) {
   const homework = hasLink || contentLink || embed ? undefined : embeddedAssignment();
   const linkKind = linkKindOf(window.location) ?? (homework === undefined ? undefined : 'assignment');
   if (linkKind !== undefined) showOpeningNotice(linkKind, settings.getState().language);
+  const left =
+    embed === undefined ? continuedPart(readTab(), { search, params, hasFragmentLink: hasLink || isDocumentLink(hash) }) : {};
   const loading = loadInitialRun(window.location, resumes);
-  const begin = (first: Run): AppServices => {
+  const begin = (first: Run, adopt?: (app: AppServices) => void): AppServices => {
     respectReducedMotion(first);
     // An embed has no switch, so it ignores the reader's setting.
     settings.setState({ linkedViewMode: params.viewMode ?? (embed && 'detailed') });
@@ -111,6 +114,8 @@ else if (canStart) {
     resumeRestoredActivities(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app, embed !== undefined);
+    adopt?.(app);
+    restoreStores(app, left);
     const pageLoad = currentOpenRequest(app);
     // An assignment comes first, because it has its own copies of its lessons.
     const assignmentsOpened = embed === undefined ? openAssignments(app, pageLoad, homework) : undefined;
@@ -120,12 +125,10 @@ else if (canStart) {
     // A stored or shared run may take long to replay, and its progress bar is a lazy chunk.
     if (loading === undefined) deferLazyChunks(whenStarted(first));
     if (classRecord.read() !== undefined) app.overlay.getState().open('projector');
-    if (embed === undefined && (contentLink ?? preset) !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
-    const hasLesson = embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined;
-    const lessonResumed = hasLesson ? resumeLesson(app, hasLink ? 'link' : 'reload', assignmentsOpened) : undefined;
-    if (embed === undefined) void Promise.resolve(lessonResumed).then(() => playLessonFiles(app));
-    if (embed === undefined) void persistEditors(app, hasLink || contentLink ? undefined : Promise.resolve(lessonResumed));
-    const opening = Promise.all([assignmentsOpened, contentOpened, lessonResumed]);
+    const resumed = resumeActivities(app, left, hasLink ? 'link' : 'reload', assignmentsOpened);
+    if (embed === undefined) void resumed.then(() => playLessonFiles(app));
+    const opening = Promise.all([assignmentsOpened, contentOpened, resumed]);
+    if (embed === undefined) void keepTab(app, left, opening);
     const linkOpened = linkKind && whenLinkOpened(app, opening, pageLoad);
     // The scripting API is available at once; the first render waits for the link's content and for the fonts.
     const rendered = render(Promise.all([linkOpened, installFonts(PRELOADED_FONTS, linkOpened ?? whenStarted(first))]));

@@ -2,15 +2,11 @@
 import type { AppServices } from '../core/appContext.tsx';
 import type { Activity } from '../core/stores/activity.ts';
 import { resumeLesson } from '../learn/lessons/openLesson.ts';
-import { WEB_STORAGE } from '../persistence/storage.ts';
-import { suspendActivity } from '../session/replaceRun.ts';
 
 /** After a reload, shows its banner at once. A lesson is continued by `resumeLesson`. */
 export async function resumeActivity(app: AppServices, activity: Activity): Promise<void> {
   app.runs.getState().setActivity(activity);
-  if (activity.type !== 'lesson') await resumeTutorial(app);
-  // Opening a link in the tab, or another page with `?seed=`, has closed the lesson.
-  else if (WEB_STORAGE.lessonPosition.read() === undefined) suspendActivity(app);
+  await resumeTutorial(app);
 }
 
 export function resumeRestoredActivities(app: AppServices): void {

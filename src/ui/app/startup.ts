@@ -9,17 +9,16 @@ import { whenStarted } from '../core/stores/runs.ts';
 import { REDUCED_MOTION } from '../core/theme/mediaQueries.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
-import { WEB_STORAGE } from '../persistence/storage.ts';
 import { beginOpenRequest } from '../session/openRequests.ts';
 import { initialRunSource } from './initialRunSource.ts';
 import { CONTENT_PARAMS, type UrlLink } from './urlParams.ts';
 
 /**
  * Mounts the page with its first run.
- * @param begin mounts the page around a run
+ * @param begin mounts the page around a run. `adopt` gives a stored run its id and activity, before the tab resumes.
  * @param start starts the fallback, a fresh cluster
  */
-type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
+type StartPage = (begin: (first: Run, adopt?: (app: AppServices) => void) => AppServices, start: () => Run) => void;
 
 /**
  * @param resumes whether the page continues its tab's stored run
@@ -38,7 +37,7 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
       return (begin, start) => {
         const storedRun = restored?.storedRun;
         const first = storedRun ?? (read?.ok === true ? startImportedRun(read.value.run) : undefined);
-        const app = begin(first?.run ?? start());
+        const app = begin(first?.run ?? start(), restored?.start);
         if (storedRun === undefined && first !== undefined) {
           app.attachSessions(first);
           app.recent.getState().track(first.run);
@@ -51,7 +50,6 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
               .show({ text: (messages) => messages.persistence.opened(run.title, ignored), undo: undefined, tone: 'done' });
           void warnIfReplayDiffers(app, app.runs.getState().run, run.digests);
         }
-        restored?.start(app);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
         if (read !== undefined && (storedRun !== undefined || !read.ok)) importRun(app, '', read);
       };
@@ -97,7 +95,7 @@ export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): vo
 export async function openAssignments(app: AppServices, signal: AbortSignal, homework?: string): Promise<void> {
   const { hash } = window.location;
   const link = isDocumentLink(hash) ? hash : undefined;
-  if ((link ?? homework ?? WEB_STORAGE.openAssignment.read()) === undefined) return;
+  if ((link ?? homework ?? app.tab.getState().assignment) === undefined) return;
   try {
     const { resumeAssignment } = await import('../learn/assignments/openDocument.ts');
     if (link !== undefined) removeLinkFromUrl();

@@ -4,7 +4,7 @@ import type { ContentLink } from '../core/stores/overlay.ts';
 import { VIEW_MODES, type ViewMode } from '../core/views/drawnParts.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
-interface UrlParams {
+export interface UrlParams {
   /** `?seed=N` repeats a run. */
   readonly seed: number | undefined;
   /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */

@@ -21,6 +21,7 @@ import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
+import { createTabStore, type TabStore } from './tabStore.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
 
 export interface AppServices {
@@ -33,6 +34,7 @@ export interface AppServices {
   readonly stageTool: StageToolStore;
   readonly pageState: PageStateStore;
   readonly runs: RunStore;
+  readonly tab: TabStore;
   readonly scheduler: Scheduler;
   readonly tokens: Tokens;
   readonly actions: AppActions;
@@ -155,6 +157,7 @@ export function createAppServices(
     stageTool,
     pageState,
     runs,
+    tab: createTabStore(),
     scheduler,
     tokens: createTokens(root),
     actions,

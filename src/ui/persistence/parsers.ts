@@ -32,6 +32,14 @@ export function arrayOf<T>(parse: Parser<T>): Parser<readonly T[]> {
   return (json) => array(json).map((item) => parse(item));
 }
 
+export function mapValues<T, U>(record: Readonly<Record<string, T>>, map: (value: T, name: string) => U): Record<string, U> {
+  return Object.fromEntries(Object.entries(record).map(([name, value]) => [name, map(value, name)]));
+}
+
+export function recordOf<T>(parse: Parser<T>): Parser<Readonly<Record<string, T>>> {
+  return (json) => mapValues(object(json), parse);
+}
+
 /** Other fields pass unchecked. */
 export function objectOf<F extends Fields>(fields: F): Parser<ObjectOf<F>> {
   return (json) => {

@@ -3,7 +3,7 @@
  * formats are released: a new format needs a migration or a new name. The first paint loads this file, so its imports must stay
  * small.
  */
-import { array, arrayOf, boolean, integer, number, object, objectOf, optional, string } from './parsers.ts';
+import { array, arrayOf, boolean, integer, object, objectOf, optional, string } from './parsers.ts';
 import { attempt, createRecord, type EntryParser, type JsonRecord, type RecordOptions, type StorageItem } from './storedRecord.ts';
 
 /**
@@ -28,15 +28,18 @@ export const parseLessonVersion = objectOf({
 /** Pairs of step index and answer index. */
 export const parseChosenAnswers = arrayOf((json) => [integer(array(json)[0]), integer(array(json)[1])] as const);
 
-const parseLessonPosition = objectOf({
+export const parseLessonPosition = objectOf({
   id: string,
   step: (json) => (json === 'challenge' ? json : integer(json)),
   chosen: parseChosenAnswers,
   doneTaskCount: optional(integer),
   reviewed: optional(integer),
   version: optional(parseLessonVersion),
-  isAway: optional(boolean),
-  /** The query string: a different one means that the page has a different run. */
+  openedFrom: optional(string),
+  isTakenOver: optional(boolean),
+  isAutoplay: optional(boolean),
+  isAway: (json) => optional(boolean)(json) === true,
+  /** Only in the key of earlier releases. See `StoredTab.search`. */
   search: optional(string),
 });
 
@@ -86,18 +89,15 @@ export const WEB_STORAGE = {
    */
   pendingBranchesVersion2: workKey('sessionStorage', 'etcdscope.branches.tail.2'),
   pendingBranchesVersion1: workKey('sessionStorage', 'etcdscope.branches.tail'),
-  /** The step and answers of the tab's lesson. They belong to the tab: a page that opens another run offers to return to them. */
-  lessonPosition: jsonKey('sessionStorage', 'etcdscope.lesson').open(parseLessonPosition),
+  /** What the tab is doing, and how its screen is arranged (storedTab.ts). */
+  tabState: workKey('sessionStorage', 'etcdscope.tab.state'),
+  /** Left by release 0.12.0 and earlier, and moved into `tabState`. */
+  legacyLesson: jsonKey('sessionStorage', 'etcdscope.lesson').open(parseLessonPosition),
+  legacyAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
+  legacyEditor: jsonKey('sessionStorage', 'etcdscope.lessonEditor'),
+  legacyNote: workKey('sessionStorage', 'etcdscope.noteDraft'),
   /** The lessons that this tab has opened from links and files. */
   receivedLessons: workKey('sessionStorage', 'etcdscope.receivedLessons.1'),
-  /** The draft and the cursor of the lesson editor, while it is open. */
-  lessonEditor: jsonKey('sessionStorage', 'etcdscope.lessonEditor').open(objectOf({ draftId: string, cursor: integer })),
-  /** The note that is being typed, and the index of the one that it replaces (-1: none). */
-  noteDraft: workKey('sessionStorage', 'etcdscope.noteDraft').open(
-    objectOf({ draft: objectOf(ANNOTATION_DRAFT), markIndex: number }),
-  ),
-  /** The digest of the assignment that is open in this tab. */
-  openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
   /** Left by release 0.3.0 and earlier, and only read (storedActivity.ts). */
   legacyTutorialRow: jsonKey('sessionStorage', autosaveKey('etcdscope.tutorial.row')),
   /** The current exercise of free practice, and the results so far. */

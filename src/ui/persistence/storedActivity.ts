@@ -44,7 +44,7 @@ export function migrateActivity({ isGuided, isScene, sceneTask }: ActivityFlags,
   if (!isGuided) return isScene ? { type: 'scene', task: sceneTask } : FREE;
   if (tabRunId === undefined) return GUIDED_RUN;
   const { run, row } = legacyTutorialRow.read() ?? {};
-  const { step, isAway } = WEB_STORAGE.lessonPosition.read() ?? {};
+  const { step, isAway } = WEB_STORAGE.legacyLesson.read() ?? {};
   const tutorialRow = run === tabRunId ? row : undefined;
   const where = isAway ? 'branch' : step === 'challenge' ? 'challenge' : 'between';
   const activity = step === undefined ? { type: 'tutorial', row: tutorialRow } : { type: 'lesson', where };

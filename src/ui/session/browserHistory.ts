@@ -8,7 +8,6 @@ import type { AppServices } from '../core/appContext.tsx';
 import { originOf, tutorialRowOf } from '../core/stores/activity.ts';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import type { Runs } from '../core/stores/runs.ts';
-import { WEB_STORAGE } from '../persistence/storage.ts';
 import { beginOpenRequest, currentOpenRequest } from './openRequests.ts';
 import { activityToRestore } from './replaceRun.ts';
 
@@ -47,8 +46,9 @@ function linkOf({ activity, isInAssignment }: Runs): ContentLink | undefined {
   return activity.type === 'scene' && activity.task !== undefined ? { kind: 'scene', id: activity.task } : undefined;
 }
 
-function assignmentOf({ activity, isInAssignment }: Runs): string | undefined {
-  return isInAssignment && originOf(activity) === 'guided' ? WEB_STORAGE.openAssignment.read() : undefined;
+function assignmentOf({ runs, tab }: AppServices): string | undefined {
+  const { activity, isInAssignment } = runs.getState();
+  return isInAssignment && originOf(activity) === 'guided' ? tab.getState().assignment : undefined;
 }
 
 /** Back may be pressed while the tab's run is still being read. */
@@ -78,7 +78,7 @@ export function createBrowserHistory(
       runId: currentId(),
       link: linkOf(runs.getState()),
       isPractice: isPracticeOpen(),
-      assignment: assignmentOf(runs.getState()),
+      assignment: assignmentOf(app),
     };
     try {
       window.history[method](entry, '');

@@ -1,46 +1,44 @@
 /** Remembers how the page showed a run when an activity replaced it, and shows it so again when the user returns to it. */
-import type { RunState } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import type { OpenedState } from '../core/arrangement/opened.ts';
-import { perApp } from '../core/perApp.ts';
-import type { SequenceView } from '../core/stores/sequence.ts';
-import type { Settings } from '../core/stores/settings.ts';
+import type { RunView } from '../core/tabStore.ts';
 
-/** The view state of a run that the user has left. Its consoles and its playhead are stored with the run itself. */
-interface LeftView {
-  readonly opened: OpenedState;
-  /** The stored part of the arrangement. */
-  readonly settings: Pick<Settings, 'viewMode' | 'timeView'>;
-  readonly sequence: SequenceView;
-  readonly followedKey: string;
-  readonly speed: RunState['chosenSpeed'];
+/** An earlier run opens with the views that are on the page. */
+const MAX_LEFT_VIEWS = 20;
+
+export function currentView({ arrangement, pageState, runs, sequence, settings }: AppServices): RunView {
+  const { viewMode, timeView } = settings.getState();
+  const { hasDetails, range, follow, filter, listFilter, historyKey } = sequence.getState();
+  return {
+    opened: arrangement.opened(),
+    settings: { viewMode, timeView },
+    sequence: { hasDetails, range, follow, filter, listFilter, historyKey },
+    followedKey: pageState.getState().followedKey,
+    speed: runs.getState().run.state().chosenSpeed,
+  };
 }
 
-/** By `RunInfo.id`. */
-const leftViewsOf = perApp(() => new Map<string, LeftView>());
+/** Leaves the settings, which the tabs share, as they are. */
+export function showView(app: AppServices, view: RunView): void {
+  app.arrangement.dispatch({ type: 'restore', state: view.opened });
+  app.sequence.setState(view.sequence);
+  app.pageState.getState().followKey(view.followedKey);
+  app.runs.getState().run.setSpeed(view.speed);
+}
+
+export function currentRunId({ recent, runs }: AppServices): string {
+  return recent.getState().infoOf(runs.getState().run).id;
+}
 
 export function rememberView(app: AppServices): void {
-  const { run } = app.runs.getState();
-  const { viewMode, timeView } = app.settings.getState();
-  leftViewsOf(app).set(app.recent.getState().infoOf(run).id, {
-    opened: app.arrangement.opened(),
-    settings: { viewMode, timeView },
-    sequence: app.sequence.getState(),
-    followedKey: app.pageState.getState().followedKey,
-    speed: run.state().chosenSpeed,
-  });
+  const newest = Object.entries(app.tab.getState().leftViews).slice(1 - MAX_LEFT_VIEWS);
+  app.tab.setState({ leftViews: { ...Object.fromEntries(newest), [currentRunId(app)]: currentView(app) } });
 }
 
 /** Does nothing if no view of the current run is remembered. */
 export function restoreView(app: AppServices): void {
-  const { run } = app.runs.getState();
-  const { id } = app.recent.getState().infoOf(run);
-  const left = leftViewsOf(app).get(id);
+  const { [currentRunId(app)]: left, ...others } = app.tab.getState().leftViews;
   if (left === undefined) return;
-  leftViewsOf(app).delete(id);
-  app.arrangement.dispatch({ type: 'restore', state: left.opened });
+  app.tab.setState({ leftViews: others });
+  showView(app, left);
   app.settings.setState(left.settings);
-  app.sequence.setState(left.sequence);
-  app.pageState.getState().followKey(left.followedKey);
-  run.setSpeed(left.speed);
 }

@@ -71,6 +71,7 @@ const COMMANDS = [
 /** Matches the key of a command that must be sent exactly once. */
 export const MARKER = /\bkey\d+x\b/;
 
+/** A pause is followed by a reload, and these two are also the last steps. */
 export function randomSteps(seed: number, stepCount: number): StepSource {
   const prng = createPrng(seed, 'random user');
   const font: Step = ['font', DEFAULT_FONTS[seed % DEFAULT_FONTS.length] ?? 16];
@@ -83,6 +84,8 @@ export function randomSteps(seed: number, stepCount: number): StepSource {
     if (++index >= stepCount) return undefined;
     if (previous?.[0] === 'open' && previous[1].startsWith('?lesson=')) followsUntil = index + below(prng, 28);
     if (seen === undefined) previous = start[index];
+    else if (previous?.[0] === 'pause') previous = ['reload'];
+    else if (index === stepCount - 2) previous = ['pause'];
     else if (index >= followsUntil) previous = draw(prng, seen, `key${index}x`);
     else previous = ['press', seen.isAnswerFocused && previous?.[1] === 'ArrowRight' ? pick(prng, ['a', 'b']) : 'ArrowRight'];
     return previous;
@@ -133,6 +136,7 @@ function draw(prng: Prng, { controls, canScroll, canGoBack, canGoForward }: Obse
     [canGoBack ? 3 : 0, () => ['back']],
     [canGoForward ? 5 : 0, () => ['forward']],
     [2, () => ['reload']],
+    [isInPopup ? 20 : 6, () => ['pause']],
     [1, () => ['open', pick(prng, pick(prng, URLS_BY_KIND))]],
   ];
   return pick(

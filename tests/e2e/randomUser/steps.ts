@@ -12,7 +12,7 @@ export type Step =
   | readonly ['fill', control: string, text: string]
   | readonly ['type', command: string]
   | readonly ['press', key: string]
-  | readonly ['wait' | 'back' | 'forward' | 'reload'];
+  | readonly ['wait' | 'pause' | 'back' | 'forward' | 'reload'];
 
 export async function perform(page: Page, pageUrl: string, step: Step, controls: readonly Control[]): Promise<unknown> {
   const { keyboard, mouse } = page;
@@ -68,6 +68,8 @@ export async function perform(page: Page, pageUrl: string, step: Step, controls:
       return page.goForward();
     case 'reload':
       return page.reload();
+    case 'pause':
+      return page.evaluate(() => window.etcdscope?.run().pause());
     case 'wait':
       return;
   }

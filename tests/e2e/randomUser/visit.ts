@@ -8,6 +8,7 @@ import { findTextDefects } from '../textDefects.ts';
 import { MARKER, type StepSource } from './chooseSteps.ts';
 import { type Observation, observe } from './observe.ts';
 import { installClock, trackBrowserWork, trackWorkers } from './pageClock.ts';
+import { changesSince, textToKeep } from './reloadCheck.ts';
 import { perform, type Step } from './steps.ts';
 
 /** The current run, the previous one, a pending branch and the two sides of a comparison. */
@@ -56,6 +57,7 @@ export async function visit(
     for (let step = nextStep(seen); step !== undefined && findings.length === 0; step = nextStep(seen)) {
       watchdog.refresh();
       steps.push(step);
+      const textBefore = step[0] === 'reload' ? await textToKeep(page) : undefined;
       await perform(page, pageUrl, step, seen?.controls ?? []);
       if (page.url() === 'about:blank') continue;
       // A click or a key may run a command again on purpose.
@@ -66,6 +68,7 @@ export async function visit(
       seen = await page.evaluate(observe, { ...timing, marker, maxRuns: MAX_RUNS });
       positions.push(seen.position);
       for (const finding of [...check(step, before, seen), ...(await page.evaluate(findTextDefects))]) report(finding);
+      if (textBefore !== undefined) for (const finding of await changesSince(page, textBefore)) report(finding);
     }
     if (screenshot !== undefined) await whileVisible(page, () => page.screenshot({ path: screenshot }));
   } catch (error) {

@@ -10,7 +10,6 @@ import { createDraft } from '../../../src/ui/features/logEditor/draft.ts';
 import { loadProgress, progressRecord } from '../../../src/ui/learn/assignments/storedProgress.ts';
 import { classRecord } from '../../../src/ui/learn/classroom/storedClass.ts';
 import { listDrafts, storeDraft } from '../../../src/ui/learn/editor/lessonDrafts.ts';
-import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { chosenPath, pathChoice } from '../../../src/ui/learn/lessons/storedPath.ts';
 import { createPractice } from '../../../src/ui/learn/practice/state/practiceStore.ts';
 import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
@@ -18,12 +17,13 @@ import { readProgress as readVisits, saveVisit } from '../../../src/ui/learn/tut
 import { parseDelta } from '../../../src/ui/persistence/autosaveRecords.ts';
 import { parseWrites, serializeWrites } from '../../../src/ui/persistence/branchRecords.ts';
 import { readProgress, saveProgress } from '../../../src/ui/persistence/courseProgress.ts';
-import { object } from '../../../src/ui/persistence/parsers.ts';
-import { DATABASES, type JsonKey, WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
+import { number, object, objectOf } from '../../../src/ui/persistence/parsers.ts';
+import { ANNOTATION_DRAFT, DATABASES, type JsonKey, WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { migrateActivity } from '../../../src/ui/persistence/storedActivity.ts';
 import { storeAssignment, storedAssignments } from '../../../src/ui/persistence/storedAssignments.ts';
 import { loadDraft, saveDraft } from '../../../src/ui/persistence/storedDraft.ts';
 import { keptLessons, ownLessons, receivedLessons } from '../../../src/ui/persistence/storedLessons.ts';
+import { readTab, writeTab } from '../../../src/ui/persistence/storedTab.ts';
 import { releasedLesson } from '../../released/course.ts';
 import { fillWebStorage, stubWebStorage } from './stubWebStorage.ts';
 
@@ -81,12 +81,16 @@ function branchBuffer(at: Contract['at'], key: JsonKey): Contract {
 const autosaveBuffer = WEB_STORAGE.pendingAutosave.open(parseDelta);
 const tutorialRow = WEB_STORAGE.legacyTutorialRow.open(object);
 
+const legacyEditor = WEB_STORAGE.legacyEditor.open(object);
+const legacyNote = WEB_STORAGE.legacyNote.open(objectOf({ draft: objectOf(ANNOTATION_DRAFT), markIndex: number }));
+const DRAFT = { text: TEXT, answers: [{ id: 0, text: TEXT, isRight: true, why: TEXT }] };
+
 const TEXT_KEYS = {
   memberPlacement: local('members'),
   tabName: session('tab'),
   tabNameInUse: session('tab.inUse'),
   branchTreeKey: session('branches'),
-  openAssignment: session('assignment'),
+  legacyAssignment: session('assignment'),
 };
 
 const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof TEXT_KEYS>, Contract>> = {
@@ -167,11 +171,17 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
   pendingBranches: branchBuffer(session('branches.tail.3'), WEB_STORAGE.pendingBranches),
   pendingBranchesVersion2: branchBuffer(session('branches.tail.2'), WEB_STORAGE.pendingBranchesVersion2),
   pendingBranchesVersion1: branchBuffer(session('branches.tail'), WEB_STORAGE.pendingBranchesVersion1),
-  lessonPosition: {
+  tabState: {
+    at: session('tab.state'),
+    write: (markIndex) => writeTab({ search: '', note: { draft: DRAFT, markIndex } }),
+    read: () => readTab().note,
+    isWork: true,
+  },
+  legacyLesson: {
     at: session('lesson'),
     write: (step) =>
-      WEB_STORAGE.lessonPosition.write({ id: 'L01', step, chosen: [[1, 0]], version: VERSION, isAway: false, search: '' }),
-    read: loadLessonPosition,
+      WEB_STORAGE.legacyLesson.write({ id: 'L01', step, chosen: [[1, 0]], version: VERSION, isAway: false, search: '' }),
+    read: () => readTab().lesson,
   },
   legacyTutorialRow: {
     at: session('tutorial.row'),
@@ -195,16 +205,16 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
     read: classRecord.read,
     isWork: true,
   },
-  lessonEditor: {
+  // The page never writes these two, so only the memory of the test's records can hold them.
+  legacyEditor: {
     at: session('lessonEditor'),
-    write: (cursor) => WEB_STORAGE.lessonEditor.write({ draftId: 'd', cursor }),
-    read: WEB_STORAGE.lessonEditor.read,
+    write: (cursor) => legacyEditor.write({ draftId: 'd', cursor }),
+    read: () => (legacyEditor.isStored() ? readTab().lessonEditor : legacyEditor.read()),
   },
-  noteDraft: {
+  legacyNote: {
     at: session('noteDraft'),
-    write: (markIndex) =>
-      WEB_STORAGE.noteDraft.write({ draft: { text: TEXT, answers: [{ id: 0, text: TEXT, isRight: true, why: TEXT }] }, markIndex }),
-    read: WEB_STORAGE.noteDraft.read,
+    write: (markIndex) => legacyNote.write({ draft: DRAFT, markIndex }),
+    read: () => (legacyNote.isStored() ? readTab().note : legacyNote.read()),
     isWork: true,
   },
   clientPorts: { at: session('ports'), write: (port) => storedPorts.write([port]), read: storedPorts.read },
@@ -248,6 +258,28 @@ test('every key has a contract or is text, and docs/hosting.md lists it', () => 
   const docs = readFileSync('docs/hosting.md', 'utf8');
   const names = [...keys, COPIES, ...Object.values(DATABASES).map(({ name }) => name)];
   expect(names.filter((name) => !docs.includes(`\`${name}\``))).toEqual([]);
+});
+
+test('the keys that earlier releases used for a tab move into its record', () => {
+  writeTab({ search: '?stale' });
+  for (const name of ['legacyLesson', 'legacyEditor', 'legacyNote'] as const) CONTRACTS[name].write(1);
+  WEB_STORAGE.legacyAssignment.write('digest');
+  writeTab({ ...readTab(), search: '' });
+  expect([...areas.sessionStorage.keys()]).toEqual(['etcdscope.tab.state']);
+  expect(readTab()).toMatchObject({
+    lesson: { id: 'L01' },
+    assignment: 'digest',
+    note: { draft: DRAFT },
+    lessonEditor: { cursor: 1 },
+  });
+});
+
+test('a screen that cannot be read does not cost the tab its work', () => {
+  areas.sessionStorage.set(
+    'etcdscope.tab.state',
+    JSON.stringify({ search: '', assignment: 'digest', screen: { view: 7 }, leftViews: { a: 7 } }),
+  );
+  expect(readTab()).toEqual({ search: '', assignment: 'digest', leftViews: {} });
 });
 
 describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, read, isWork, warnsOnUnload, hasEntries }) => {

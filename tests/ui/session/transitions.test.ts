@@ -12,27 +12,32 @@ import { DRILLS, loadLesson, SCENES } from '../../../src/lessons/index.ts';
 import { generateExercise } from '../../../src/practice/index.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
 import { resumeActivity, resumeRestoredActivities } from '../../../src/ui/app/resumeActivity.ts';
+import { continuedPart, restoreInStartedRun, restoreStores, resumeActivities, saveTab } from '../../../src/ui/app/resumeTab.ts';
 import { returnToAssignment } from '../../../src/ui/app/startup.ts';
+import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
 import { findAnnotatedBranch } from '../../../src/ui/core/actions/annotatedBranch.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
+import { keptStateOf } from '../../../src/ui/core/keptState.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
 import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
+import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
 import { saveCoursePass } from '../../../src/ui/learn/challenge/saveCoursePass.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { resumeLesson } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { versionOf } from '../../../src/ui/learn/lessons/player/lessonVersion.ts';
-import { loadLessonPosition } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { openContent } from '../../../src/ui/learn/openContent.ts';
 import { showInRun } from '../../../src/ui/learn/practice/PracticeDialog.tsx';
+import { openPractice } from '../../../src/ui/learn/practice/state/practiceStore.ts';
 import { autosave } from '../../../src/ui/persistence/autosave.ts';
 import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosaveDb.ts';
 import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
-import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
+import { readTab } from '../../../src/ui/persistence/storedTab.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { createBrowserHistory } from '../../../src/ui/session/browserHistory.ts';
 import { importRun } from '../../../src/ui/session/importRun.ts';
+import { currentView } from '../../../src/ui/session/leftViews.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
 import { openRecentRun, replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
@@ -100,7 +105,7 @@ async function open(app: AppServices, name: string): Promise<void> {
   expect({
     tab: app.arrangement.getState().phoneTab,
     hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
-    resumesLesson: loadLessonPosition() !== undefined,
+    resumesLesson: app.tab.getState().lesson !== undefined,
   }).toEqual({ tab, hasLesson: isLesson, resumesLesson: isLesson });
 }
 
@@ -144,7 +149,7 @@ describe.each([
 });
 
 /** Opens another page with the run and the record that autosave has written. Its lesson has not resumed yet. */
-async function reload(old: AppServices): Promise<AppServices> {
+async function reload(old: AppServices, search = ''): Promise<AppServices> {
   const { run } = old.runs.getState();
   await whenStarted(run);
   let written = '';
@@ -158,12 +163,29 @@ async function reload(old: AppServices): Promise<AppServices> {
   const snapshot = (await old.branches.getState().loadManager())?.snapshot(run);
   const stored = snapshot?.left.get(snapshot.tree.present);
   if (stored === undefined) throw new Error('no snapshot');
-  const position = WEB_STORAGE.lessonPosition.read();
+  saveTab(old);
+  const tabText = sessionStorage.getItem(TAB_KEY) ?? '';
 
   const app = await openPage(false);
-  WEB_STORAGE.lessonPosition.write(position);
-  replaceRun(app, reopenRun(stored));
-  await resumeActivity(app, historyOf('tab', { ...stored, history: JSON.parse(written) }, true).activity);
+  sessionStorage.setItem(TAB_KEY, tabText);
+  const { info, keys, activity } = historyOf('tab', { ...stored, history: JSON.parse(written) }, true);
+  replaceRun(app, { ...reopenRun(stored), info });
+  await loadRecentManager(app); // it records the replaced run, which a real reload does not have
+  app.recent.setState({ keys });
+  await resumeActivity(app, activity);
+  restoreStores(app, leftAt(search));
+  return app;
+}
+
+const TAB_KEY = 'etcdscope.tab.state';
+const leftAt = (search: string) => continuedPart(readTab(), { search, params: readUrlParams(search), hasFragmentLink: false });
+
+/** Takes all the steps of the page's start. */
+async function reloadAndResume(old: AppServices, search = ''): Promise<AppServices> {
+  const app = await reload(old, search);
+  await resumeActivities(app, leftAt(search), 'reload');
+  await whenStarted(app.runs.getState().run);
+  restoreInStartedRun(app, leftAt(search));
   return app;
 }
 
@@ -187,10 +209,103 @@ describe('a reload', () => {
     const old = await openPage(false);
     await STARTS[name]?.(old);
     const before = shownIn(old);
-    const app = await reload(old);
-    await resumeLesson(app, 'reload');
-    await whenStarted(app.runs.getState().run);
-    expect(shownIn(app)).toEqual(before);
+    expect(shownIn(await reloadAndResume(old))).toEqual(before);
+  });
+
+  it.each(['reset', 'lesson', 'practice', 'drill'])('keeps what the user has opened, closed and chosen in: %s', async (name) => {
+    const old = await openPage(false);
+    await open(old, name);
+    await whenStarted(old.runs.getState().run);
+    old.arrangement.dispatch({ type: 'showRegion', region: 'events' });
+    old.arrangement.dispatch({ type: 'showPanel', panel: 'memberLog' });
+    // Practice has selected an event.
+    old.selection.getState().select(name === 'practice' ? undefined : { type: 'member', member: 1 });
+    old.sequence.getState().setListFilter({ member: 1, text: 'vote' });
+    old.pageState.setState({ showsProgress: true, showsControls: true, isPracticePaused: true });
+    old.runs.getState().run.setSpeed(0.5);
+    const screenOf = (app: AppServices) => {
+      const { view, panels, selected } = app.arrangement.getState();
+      const { showsProgress, showsControls, isPracticePaused } = app.pageState.getState();
+      const { sequence, speed } = currentView(app);
+      return { view, panels, selected, showsProgress, showsControls, isPracticePaused, sequence, speed };
+    };
+    const before = screenOf(old);
+    expect(screenOf(await reloadAndResume(old))).toEqual(before);
+  });
+
+  it.each(['', '?practice=7'])('keeps a finished lesson below Practice, at the address "%s"', async (search) => {
+    const old = await openPage(false);
+    await lessonPlayerOf(old).open('L17', { step: Infinity });
+    openPractice(old, ['vote']);
+    const before = shownIn(old);
+    const app = await reloadAndResume(old, search);
+    // A link opens its dialog itself.
+    expect([shownIn(app), 'practice' in app.overlay.getState().opened]).toEqual([before, search === '']);
+  });
+
+  it('keeps the way back from a lesson, and from the next one, to the topic of the companion', async () => {
+    const old = await openPage(false, true);
+    await open(old, 'row');
+    await whenStarted(old.runs.getState().run);
+    await lessonPlayerOf(old).open('L01');
+    const between = await reloadAndResume(old);
+    await lessonPlayerOf(between).open('L02');
+    const app = await reloadAndResume(between);
+    await lessonPlayerOf(app).leave();
+    expect(app.runs.getState().activity).toEqual({ type: 'tutorial', row: 56 });
+  });
+
+  it('keeps the views of the run that a lesson has replaced', async () => {
+    const old = await openPage(false);
+    old.sequence.getState().setListFilter({ member: 1, text: 'vote' });
+    old.inspect({ type: 'member', member: 1 });
+    const { id } = old.recent.getState().infoOf(old.runs.getState().run);
+    await lessonPlayerOf(old).open('L01');
+    const app = await reloadAndResume(old);
+    await (await loadRecentManager(app))?.revisit(id, new AbortController().signal);
+    expect([shownIn(app).selected, app.sequence.getState().listFilter.text]).toEqual([{ type: 'member', member: 1 }, 'vote']);
+  });
+
+  it('keeps the prompt that the student has taken over', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    old.pageState.getState().navigateLesson('takeOver');
+    expect(lessonPlayerOf(await reloadAndResume(old)).store.getState().current?.isTakenOver).toBe(true);
+  });
+
+  it('keeps the hint of a challenge', async () => {
+    const old = await openPage(false);
+    await open(old, 'drill');
+    challengeSessionOf(old).nextHint();
+    expect(challengeSessionOf(await reloadAndResume(old)).store.getState().hint).toBe(0);
+  });
+
+  it('keeps the answers to the questions of a run', async () => {
+    const old = await openPage(false);
+    const text = { en: 'a', zh: '' };
+    const answers = [true, false].map((isRight) => ({ text, isRight, why: text }));
+    const question = { type: 'question', at: 0, text, answers } as const;
+    old.runs.getState().run.setAnnotations({ title: '', marks: [question] });
+    old.pageState.getState().answer(question, 1);
+    const app = await reloadAndResume(old);
+    expect([...app.pageState.getState().answered]).toEqual([[question, [1]]]);
+  });
+
+  it('with a seed in the address, keeps the lesson, but no dialog, view or choice', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    keptStateOf(old).keep('choice', () => 1);
+    openPractice(old, ['vote']);
+    saveTab(old);
+    const seeded = continuedPart(
+      { ...readTab(), search: '?seed=7' },
+      {
+        search: '?seed=7',
+        params: readUrlParams('?seed=7'),
+        hasFragmentLink: false,
+      },
+    );
+    expect([seeded.lesson?.id, seeded.dialogs, seeded.screen, seeded.kept]).toEqual(['L01', undefined, undefined, undefined]);
   });
 
   it('closes a lesson that cannot resume', async () => {
@@ -198,11 +313,12 @@ describe('a reload', () => {
     await open(old, 'lesson');
     const position = { id: 'unknown', step: 0, chosen: [] };
     old.runs.getState().setActivity({ type: 'lesson', where: 'step', position });
-    WEB_STORAGE.lessonPosition.write(position);
+    old.tab.setState({ lesson: { ...position, isAway: false } });
     const app = await reload(old);
     await resumeLesson(app, 'reload');
     expect(app.runs.getState().activity).toEqual({ type: 'guided' });
-    expect((await reload(old)).runs.getState().activity).toEqual({ type: 'guided' });
+    old.tab.setState({ lesson: undefined });
+    expect((await reloadAndResume(old)).runs.getState().activity).toEqual({ type: 'guided' });
   });
 
   it('does not reopen the lesson over a Reset', async () => {
@@ -210,7 +326,7 @@ describe('a reload', () => {
     await open(old, 'lesson');
     const app = await reload(old);
     await Promise.all([resumeLesson(app, 'reload'), resetCluster(app, 1)]);
-    expect([app.runs.getState().activity.type, loadLessonPosition()]).toEqual(['free', undefined]);
+    expect([app.runs.getState().activity.type, app.tab.getState().lesson]).toEqual(['free', undefined]);
   });
 
   it('brings a lesson back with its text, if a link has replaced it first', async () => {
@@ -235,7 +351,7 @@ describe('after a lesson has been rewritten', () => {
     const { run, setActivity } = app.runs.getState();
     setActivity({ type: 'lesson', where, position });
     app.recent.getState().track(run, { isEdited: true });
-    WEB_STORAGE.lessonPosition.write({ ...position, step: where === 'challenge' ? where : position.step });
+    app.tab.setState({ lesson: { ...position, step: where === 'challenge' ? where : position.step, isAway: false } });
     await resumeLesson(app, 'reload');
     const question = versionOf(await loadLesson('L02')).questions[1];
     return { app, run, migrated: { step: question, chosen: [[question, 2]] } };
@@ -244,7 +360,7 @@ describe('after a lesson has been rewritten', () => {
   it('a reload opens the new version at the same question, and the edited old run can still be opened', async () => {
     const { app, run, migrated } = await reloadFromEarlierVersion('step');
     expect(app.runs.getState().run === run).toBe(false);
-    expect(loadLessonPosition()).toMatchObject(migrated);
+    expect(app.tab.getState().lesson).toMatchObject(migrated);
     await swap(app);
     expect([app.runs.getState().run === run, app.runs.getState().activity.type]).toEqual([true, 'guided']);
   });
@@ -253,13 +369,13 @@ describe('after a lesson has been rewritten', () => {
     const { app, run, migrated } = await reloadFromEarlierVersion('branch');
     expect([app.runs.getState().run === run, app.runs.getState().activity.type]).toEqual([true, 'guided']);
     app.toasts.getState().current?.undo?.();
-    await until(() => expect(loadLessonPosition()).toMatchObject(migrated));
+    await until(() => expect(app.tab.getState().lesson).toMatchObject(migrated));
   });
 
   it('an attempt at the challenge continues, and its pass counts even if the task was reworded', async () => {
     const { app, run, migrated } = await reloadFromEarlierVersion('challenge');
     expect(app.runs.getState().run === run).toBe(true);
-    expect(loadLessonPosition()).toMatchObject({ ...migrated, step: 'challenge' });
+    expect(app.tab.getState().lesson).toMatchObject({ ...migrated, step: 'challenge' });
     const { annotations } = run.state();
     const challenge = annotations.challenge && { ...annotations.challenge, text: { en: 'old', zh: '旧' } };
     run.setAnnotations({ ...annotations, challenge });
@@ -274,7 +390,7 @@ it('Undo returns to the lesson that a file has ended, at its step', async () => 
   await open(app, 'file');
   await swap(app);
   expect(app.runs.getState().activity).toMatchObject({ type: 'lesson', where: 'step' });
-  expect(loadLessonPosition()).toMatchObject({ id: 'L01', step: 1 });
+  expect(app.tab.getState().lesson).toMatchObject({ id: 'L01', step: 1 });
 });
 
 it('the previous cluster returns with its own lesson, not under the header of the next one', async () => {
@@ -285,12 +401,12 @@ it('the previous cluster returns with its own lesson, not under the header of th
   await swap(app);
   expect(player.store.getState().current).toMatchObject({ lesson: { id: 'L01' }, at: 1, where: 'step' });
   await swap(app);
-  expect(loadLessonPosition()).toMatchObject({ id: 'L02', isAway: false });
+  expect(app.tab.getState().lesson).toMatchObject({ id: 'L02', isAway: false });
   await player.startChallenge();
   await swap(app);
-  expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 0 });
+  expect(app.tab.getState().lesson).toMatchObject({ id: 'L02', step: 0 });
   await swap(app);
-  expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 'challenge' });
+  expect(app.tab.getState().lesson).toMatchObject({ id: 'L02', step: 'challenge' });
 });
 
 it('a lesson that Undo has brought back reopens the panels when it ends', async () => {
@@ -505,7 +621,7 @@ describe('Back and Forward', () => {
     for (const name of ['lesson', 'scene', 'drill']) await open(app, name);
     for (const { key } of await listRecent()) deleteRecent(key);
     await goTo(1);
-    expect(loadLessonPosition()?.id).toBe('L01');
+    expect(app.tab.getState().lesson?.id).toBe('L01');
     expect(entries).toHaveLength(4);
   });
 

@@ -36,6 +36,8 @@ export type OpenedAction =
   | { readonly type: 'restoreClosedConsole' }
   /** The user has returned to a run, which they left in this state. */
   | { readonly type: 'restore'; readonly state: OpenedState }
+  /** The user's changes to the current requests, from before a reload. */
+  | { readonly type: 'restoreOverrides'; readonly overrides: OpenedState['overrides'] }
   | { readonly type: 'showRegion'; readonly region: 'stage' | ViewId }
   /** Shows a view, or returns from it to the log. */
   | { readonly type: 'toggleView'; readonly view: ViewId }
@@ -64,6 +66,7 @@ export function reduce(
   if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...chooseSimple(state.own) } };
   if (action.type === 'restoreClosedConsole') return { ...state, hasConsoleChoice: true, prefersClosedConsole: true };
   if (action.type === 'restore') return { ...action.state, overrides: state.overrides };
+  if (action.type === 'restoreOverrides') return { ...state, overrides: { ...action.overrides, ...state.overrides } };
   // A console that fills its column stays open when a view joins it.
   const keptConsole = shown.desktop.column === 'console' && shown.isConsoleFixed && !shown.isPhone && { isConsoleOpen: true };
   const change = { ...keptConsole, ...followWhy(changeOf(action, shown), action, shown) };
@@ -110,7 +113,7 @@ export function replaceCluster(state: OpenedState, isConsoleOpen: boolean | unde
 }
 
 function changeOf(
-  action: Exclude<OpenedAction, { type: 'preferSimple' | 'restoreClosedConsole' | 'restore' }>,
+  action: Exclude<OpenedAction, { type: 'preferSimple' | 'restoreClosedConsole' | 'restore' | 'restoreOverrides' }>,
   shown: Arrangement,
 ): Partial<Opened> {
   switch (action.type) {

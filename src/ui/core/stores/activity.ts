@@ -51,6 +51,10 @@ export interface LessonPlace {
   readonly doneTaskCount?: number;
   /** The step of the question that the user has gone back to from the ending. */
   readonly reviewed?: number;
+  /** The `RunInfo.id` of the article companion's run, if the lesson was opened from there. Leaving the lesson returns to it. */
+  readonly openedFrom?: string;
+  readonly isTakenOver?: boolean;
+  readonly isAutoplay?: boolean;
   /** The version that the indexes refer to. Earlier releases did not store it. */
   readonly version?: LessonVersion | undefined;
 }

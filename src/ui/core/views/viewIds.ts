@@ -29,7 +29,8 @@ export type StoreDetailsId = (typeof STORE_DETAILS)[number];
 export const MAXIMIZABLE_REGIONS = ['stage', 'view', 'quorum', 'panel', 'console'] as const;
 export type MaximizableRegion = (typeof MAXIMIZABLE_REGIONS)[number];
 
-export type PhoneTab = 'stage' | 'log' | 'store' | 'time' | 'inspect' | 'invariants';
+export const PHONE_TABS = ['stage', 'log', 'store', 'time', 'inspect', 'invariants'] as const;
+export type PhoneTab = (typeof PHONE_TABS)[number];
 
 export function isPanel(name: unknown): name is PanelId {
   return PANELS.some((panel) => panel === name);

@@ -2,6 +2,7 @@
  * The log editor. The draft's text is the only state of the figure: the grid and the fields show it parsed, and write it back
  * formatted.
  */
+
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
@@ -22,6 +23,7 @@ import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRuns } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { draftOf } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';
 import { ExamTools } from './ExamTools.tsx';
@@ -65,7 +67,7 @@ function LogEditor() {
   const names = namesOf(shown);
   const analysis = figure && verdict && { figure, names, verdict };
 
-  const [wantsCommands, setWantsCommands] = useState<boolean>();
+  const [wantsCommands, setWantsCommands] = useKeptState<boolean | undefined>('logEditor.wantsCommands', undefined);
   const showsCommands = wantsCommands ?? shown.commands !== undefined;
   /** Why the last input was refused. It lasts until the text changes. */
   const [problem, setProblem] = useState<{ readonly text: string; readonly message: string }>();

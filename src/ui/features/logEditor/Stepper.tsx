@@ -1,9 +1,11 @@
 /** Steps through a history or a future, one term at a time, like the panels of the Raft paper's Figure 8. */
-import { useEffect, useRef, useState } from 'react';
+
+import { useEffect, useRef } from 'react';
 import type { Cell, TermStep, Terms } from '../../../figures/index.ts';
 import { describeStep } from '../../../i18n/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import { type CellMark, Entry, LogTable, MarkLegend } from './LogTable.tsx';
 import styles from './Verdicts.module.css';
 
@@ -18,9 +20,9 @@ interface StepperProps {
 }
 
 export function Stepper(props: StepperProps) {
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useKeptState(`stepper.isOpen ${props.title}`, false);
   return (
-    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{props.title}</summary>
       {isOpen && <Panel {...props} />}
     </details>
@@ -30,7 +32,7 @@ export function Stepper(props: StepperProps) {
 function Panel({ title, names, start, steps, watched }: StepperProps) {
   const messages = useMessages();
   const texts = messages.logEditor;
-  const [position, setPosition] = useState(0);
+  const [position, setPosition] = useKeptState(`stepper.position ${title}`, 0);
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {
     panel.current?.scrollIntoView({ block: 'start' });

@@ -1,7 +1,9 @@
 /** The answers to the three questions about a figure, each with its evidence. */
+
 import type { Candidacy, Figure, FigureVerdict, Safety } from '../../../figures/index.ts';
 import { describeBallot, describeClusterSize, describeVerdict, describeVerdictLimits } from '../../../i18n/index.ts';
 import type { FigureKind } from '../../../practice/index.ts';
+import { KeptDetails } from '../../components/KeptDetails.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { Stepper } from './Stepper.tsx';
 import styles from './Verdicts.module.css';
@@ -94,7 +96,7 @@ function Election({ names, candidacies, expanded }: ElectionProps) {
       <h3>{texts.wins}</h3>
       <p className={styles.answer}>{texts.winners(names.filter((_, i) => candidacies[i]?.canWin))}</p>
       {candidacies.map(({ member, ballots, canWin }) => (
-        <details key={member} open={expanded?.includes(member)}>
+        <KeptDetails stateName={`candidacy.isOpen ${member}`} key={member} open={expanded?.includes(member)}>
           <summary>
             <b>{names[member - 1]}</b>{' '}
             {texts.candidacy(canWin, ballots.filter(({ isGranted }) => isGranted).length, ballots.length)}
@@ -107,7 +109,7 @@ function Election({ names, candidacies, expanded }: ElectionProps) {
               </li>
             ))}
           </ul>
-        </details>
+        </KeptDetails>
       ))}
     </section>
   );

@@ -10,6 +10,7 @@ import { EXERCISE_KINDS } from '../../../practice/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
+import { KeptDetails } from '../../components/KeptDetails.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { draftOf, isBilingual, withAnswer } from '../../core/run/annotationDraft.ts';
@@ -32,14 +33,13 @@ interface SectionProps {
 /** @param count how many of its tasks or kinds are in the draft; it starts open if there are any */
 function Section({ name, count, children }: { readonly name: string; readonly count: number; readonly children: ReactNode }) {
   const texts = useMessages().assignments;
-  const [startsOpen] = useState(count > 0);
   return (
-    <details className={styles.section} open={startsOpen}>
+    <KeptDetails stateName={`draftSection.isOpen ${name}`} className={styles.section} open={count > 0}>
       <summary>
         {name} <span className={styles.note}>{count > 0 && texts.chosenCount(count)}</span>
       </summary>
       {children}
-    </details>
+    </KeptDetails>
   );
 }
 

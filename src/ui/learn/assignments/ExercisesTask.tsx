@@ -1,12 +1,13 @@
 /** A practice item: asks for the student's name, then shows the exercises that are drawn from it, one at a time. */
 
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { exercisesOf, type PracticeItem } from '../../../assignments/index.ts';
 import type { ExerciseId } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import { submitForm } from '../../core/sandboxedFrame.ts';
 import { ExerciseCard } from '../practice/ExerciseCard.tsx';
 import { PrerequisiteLink } from '../practice/PrerequisiteLink.tsx';
@@ -61,7 +62,7 @@ function Exercises({ session, item, index, onBack }: ExercisesTaskProps) {
   const texts = messages.assignments;
   const { name, items } = useAssignmentState(session).progress;
   const answers = items[index]?.answers ?? [];
-  const [position, setPosition] = useState(Math.max(0, answers.indexOf(undefined)));
+  const [position, setPosition] = useKeptState('exercisesTask.position', Math.max(0, answers.indexOf(undefined)));
   // The list has `item.count` exercises, so the position is in range.
   const { exercise, placeholder } = useExercise(exercisesOf(session.digest, index, item, name)[position] as ExerciseId);
   const isLast = position === item.count - 1;

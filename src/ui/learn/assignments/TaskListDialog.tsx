@@ -1,6 +1,5 @@
 /** The student's view of an assignment: the list of tasks, its exercises, and handing in. */
 
-import { useState } from 'react';
 import type { Item, QuestionItem } from '../../../assignments/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -9,6 +8,7 @@ import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import practiceStyles from '../practice/Practice.module.css';
 import styles from './Assignments.module.css';
@@ -32,7 +32,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
   const { progress, isStored, challengeAt, selected } = useAssignmentState(session);
   const mayEvict = useMayEvict(isStored);
   // A number is the index of a practice item.
-  const [view, setView] = useState<'tasks' | 'handIn' | 'startOver' | number>('tasks');
+  const [view, setView] = useKeptState<'tasks' | 'handIn' | 'startOver' | number>('taskList.view', 'tasks');
   const { title, items } = session.assignment;
   const unfinished = unfinishedItems(session.assignment, progress);
   const shown = typeof view === 'number' ? items[view] : undefined;

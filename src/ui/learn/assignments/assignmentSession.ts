@@ -6,7 +6,6 @@ import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
 import { hasSameTask } from '../../session/challengeOfRun.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
@@ -236,7 +235,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   player.setAssigned(lessons.filter((lesson) => lesson !== undefined));
   runs.getState().setInAssignment(true);
   pageState.setState({ editedAnnotation: undefined, isWelcomeOpen: false });
-  WEB_STORAGE.openAssignment.write(digest);
+  app.tab.setState({ assignment: digest });
   noteActions(runs.getState().run);
   followChallenge();
 
@@ -266,7 +265,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       if (isInLesson()) suspendActivity(app);
       player.setAssigned([]);
       runs.getState().setInAssignment(false);
-      WEB_STORAGE.openAssignment.write(undefined);
+      app.tab.setState({ assignment: undefined });
       return hadTask;
     },
   };

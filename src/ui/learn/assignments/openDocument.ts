@@ -6,7 +6,6 @@
 import { type Assignment, digestOf, documentOfLesson, readDocuments } from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { loadAssignment } from '../../persistence/storedAssignments.ts';
 import { receivedLessons } from '../../persistence/storedLessons.ts';
 import { enterAssignment, openAssignment } from './currentAssignment.ts';
@@ -42,19 +41,19 @@ export async function openDocumentLink(app: AppServices, hash: string, signal: A
  * After a reload, the tab resumes by itself. Opening the file's content again would cover the student's task, or restart the
  * lesson.
  */
-function isResumed(embedded: Assignment): boolean {
+function isResumed({ tab }: AppServices, embedded: Assignment): boolean {
   const digest = digestOf(embedded);
-  const openDigest = WEB_STORAGE.openAssignment.read();
+  const { assignment: openDigest, lesson } = tab.getState();
   if (!embedded.isLesson) return digest === openDigest;
   const [last] = receivedLessons.all();
-  const isBusy = (WEB_STORAGE.lessonPosition.read() ?? openDigest) !== undefined;
+  const isBusy = (lesson ?? openDigest) !== undefined;
   return isBusy && last !== undefined && digestOf(documentOfLesson(last)) === digest;
 }
 
 async function openHomework(app: AppServices, json: string, signal: AbortSignal): Promise<void> {
   const [read] = readDocuments(utf8Encode(json));
   if (read?.ok === false) app.overlay.getState().open('assignmentError', { error: read.error });
-  else if (read?.value.type === 'assignment' && !isResumed(read.value.assignment))
+  else if (read?.value.type === 'assignment' && !isResumed(app, read.value.assignment))
     await openAssignment(app, read.value.assignment, signal);
 }
 
@@ -75,7 +74,7 @@ export async function resumeAssignment(
   signal: AbortSignal,
   homework?: string,
 ): Promise<void> {
-  if (!(await enterStoredAssignment(app, WEB_STORAGE.openAssignment.read() ?? ''))) WEB_STORAGE.openAssignment.write(undefined);
+  if (!(await enterStoredAssignment(app, app.tab.getState().assignment ?? ''))) app.tab.setState({ assignment: undefined });
   if (hash !== undefined) await openDocumentLink(app, hash, signal);
   else if (homework !== undefined) await openHomework(app, homework, signal);
 }

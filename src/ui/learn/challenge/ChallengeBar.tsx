@@ -8,6 +8,7 @@ import styles from '../../components/Banner.module.css';
 import { Banner } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { KeptDetails } from '../../components/KeptDetails.tsx';
 import { joinSentences } from '../../core/announcer/announcer.ts';
 import { useAnnouncedElement, useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -228,13 +229,17 @@ function Rules({ challenge, left }: { readonly challenge: Challenge; readonly le
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
-    <details className={styles.rules} data-running-out={left !== undefined && isLittleLeft(left, challenge.limit)}>
+    <KeptDetails
+      stateName="challengeRules.isOpen"
+      className={styles.rules}
+      data-running-out={left !== undefined && isLittleLeft(left, challenge.limit)}
+    >
       <summary>{left === undefined ? texts.rules : texts.rulesWithClock(format(left))}</summary>
       {forbidden.length > 0 && (
         <p>{forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed))}</p>
       )}
       <p>{texts.clockRule(format(timeLeft(challenge, 0)))}</p>
-    </details>
+    </KeptDetails>
   );
 }
 

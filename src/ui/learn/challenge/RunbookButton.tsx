@@ -1,4 +1,5 @@
 /** "On a real cluster": a button that opens a challenge's runbook in a dialog. */
+
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { type Challenge, commandBlocksOf } from '../../../lessons/index.ts';
@@ -8,6 +9,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import styles from './RunbookButton.module.css';
 
@@ -26,7 +28,7 @@ interface RunbookButtonProps extends RunbookProps {
 
 export function RunbookButton({ runbook, isPrimary, label }: RunbookButtonProps) {
   const { title } = useMessages().challenge.runbook;
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useKeptState(`runbook.isOpen ${label}`, false);
   return (
     <>
       <Button kind={isPrimary ? 'primary' : undefined} data-action="runbook" aria-haspopup="dialog" onClick={() => setOpen(true)}>

@@ -19,6 +19,7 @@ import {
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { revealChallenge } from '../../core/disclosureContext.tsx';
+import { keptStateOf } from '../../core/keptState.ts';
 import { perApp } from '../../core/perApp.ts';
 import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
@@ -92,6 +93,8 @@ export const challengeSessionOf = perApp(createChallengeSession);
 function createChallengeSession(app: AppServices): ChallengeSession {
   const { pageState, recent, runs, scheduler, toasts } = app;
   const store = createStore<ChallengeState>(() => ({ hint: -1 }));
+  const kept = keptStateOf(app);
+  kept.keep('challenge.hint', () => store.getState().hint);
   let judged = new WeakMap<Run, JudgedRun>();
   let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
 
@@ -148,7 +151,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     const { verdict, miss, isMissEarlier } = now?.judge ?? {};
     const hasSameResult = verdict === before.verdict && miss === before.miss && isMissEarlier === before.isMissEarlier;
     if (challenge === before.challenge && owner === before.owner && hasSameResult) return;
-    const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : -1;
+    const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : kept.restoredOr('challenge.hint', -1);
     pageState.setState({ challengeActions: verdict === undefined ? challenge : undefined });
     store.setState({ challenge, owner, verdict, miss, isMissEarlier, hint });
   }

@@ -6,7 +6,6 @@ import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
-import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { findLesson } from '../../persistence/storedLessons.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
 import { playOwnLesson } from '../lessons/ownLessons.ts';
@@ -42,7 +41,9 @@ export function DraftEditor({ tools, initial, cursor, remarks }: DraftEditorProp
       current = changeDraft(current, change);
       setDraft(current);
     }
-    const saveCursor = () => WEB_STORAGE.lessonEditor.write({ draftId: current.id, cursor: created.cursor() });
+    // A reload opens the editor with its props.
+    const saveCursor = () =>
+      app.overlay.getState().open('lessonEditor', { draftId: current.id, cursor: created.cursor(), remarks });
     const created = tools.createCodeEditor(element, {
       text: initial.text,
       cursor: cursor ?? 0,

@@ -1,7 +1,9 @@
 /** A single server, asynchronous replication and etcd after the same crash, whose moment the user chooses. */
-import { useMemo, useState } from 'react';
+
+import { useMemo } from 'react';
 import { type CrashOutcome, WRITE_PLAN, type WriteDurability } from '../../../workers/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import shared from './Exhibit.module.css';
 import styles from './LostWrites.module.css';
 import { useSimulation } from './useSimulation.ts';
@@ -19,7 +21,7 @@ const US_PER_MS = 1_000;
 
 export function LostWrites() {
   const texts = useMessages().exhibits.lostWrites;
-  const [crashMs, setCrashMs] = useState(WRITE_PLAN.lastCrash / US_PER_MS / 2);
+  const [crashMs, setCrashMs] = useKeptState('lostWrites.crashMs', WRITE_PLAN.lastCrash / US_PER_MS / 2);
   const { done, status } = useSimulation(useMemo(() => ({ type: 'lostWrites', crashAt: crashMs * US_PER_MS }) as const, [crashMs]));
   return (
     <>

@@ -1,10 +1,10 @@
 /** The user picks two groups of members, and sees which members they share. */
 
-import { useState } from 'react';
 import { memberName } from '../../../base/index.ts';
 import { majorityOf } from '../../../figures/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import { Choice } from './Choice.tsx';
 import shared from './Exhibit.module.css';
 import { type GroupOverlap, groupOverlap, oppositeGroups, ordinalsOf } from './groupOverlap.ts';
@@ -25,7 +25,7 @@ function startingPicks(members: number): Picks {
 
 export function Majorities() {
   const texts = useMessages().exhibits.majorities;
-  const [{ members, groups }, setPicks] = useState(() => startingPicks(5));
+  const [{ members, groups }, setPicks] = useKeptState('majorities.picks', startingPicks(5));
   const overlap = groupOverlap(members, groups);
   const ordinals = ordinalsOf(2 ** members - 1);
   // Only an even number of members has an exact half.

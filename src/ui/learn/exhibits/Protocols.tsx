@@ -1,8 +1,10 @@
 /** One put or get and its response, as HTTP with JSON and as gRPC. The user edits the key and the value. */
-import { useMemo, useState } from 'react';
+
+import { useMemo } from 'react';
 import { base64Encode, truncate, utf8Encode } from '../../../base/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import { GrpcFields } from '../../regions/panels/inspector/request/RequestFormSections.tsx';
 import { Choice } from './Choice.tsx';
 import shared from './Exhibit.module.css';
@@ -17,8 +19,8 @@ const MAX_QUOTE_LENGTH = 40;
 
 export function Protocols() {
   const texts = useMessages().exhibits.protocols;
-  const [method, setMethod] = useState<(typeof METHODS)[number]>('put');
-  const [pair, setPair] = useState({ key: 'name', value: 'etcd' });
+  const [method, setMethod] = useKeptState<(typeof METHODS)[number]>('protocols.method', 'put');
+  const [pair, setPair] = useKeptState('protocols.pair', { key: 'name', value: 'etcd' });
   const task = useMemo(() => ({ type: 'putAndGet', key: utf8Encode(pair.key), value: utf8Encode(pair.value) }) as const, [pair]);
   const { done, status } = useSimulation(task);
   const forms = done && wireForms(done.result[method]);

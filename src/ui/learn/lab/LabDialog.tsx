@@ -1,6 +1,5 @@
 /** The lab: lists the unsafe switches with their rules, asks for their verdicts, and starts a cluster with the selected ones. */
 
-import { useState } from 'react';
 import {
   conflictingSwitches,
   defaultScenario,
@@ -20,6 +19,7 @@ import { listSwitches, SWITCH_GROUPS } from '../../components/unsafe/switchTable
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useShownSwitches } from '../../core/disclosureContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { inheritedKind } from '../../session/inheritedKind.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { openContent } from '../openContent.ts';
@@ -31,8 +31,8 @@ export function LabDialog() {
   const app = useApp();
   const texts = useMessages().lab;
   const { scenario: current } = useRun();
-  const [selected, setSelected] = useState(useShownSwitches(switchesOf(current)));
-  const [conflict, setConflict] = useState('');
+  const [selected, setSelected] = useKeptState('lab.selected', useShownSwitches(switchesOf(current)));
+  const [conflict, setConflict] = useKeptState('lab.conflict', '');
   const isPaper = needsPaperCluster(selected);
   const close = () => app.overlay.getState().close('lab');
 

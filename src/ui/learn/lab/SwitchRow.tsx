@@ -1,8 +1,9 @@
 /** One switch in the lab's list: its checkbox, and the question that leads to its prepared run. */
-import { useState } from 'react';
+
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import styles from './LabDialog.module.css';
 import { VerdictQuestion } from './VerdictQuestion.tsx';
 
@@ -15,7 +16,7 @@ interface SwitchRowProps {
 
 export function SwitchRow({ name, isSelected, onSelect, onShowRun }: SwitchRowProps) {
   const texts = useMessages().lab;
-  const [isOpen, setIsOpen] = useState(false);
+  const [isOpen, setIsOpen] = useKeptState(`lab.isOpen ${name}`, false);
   const { title } = texts.switches[name];
   return (
     <li className={styles.row} data-switch={name}>

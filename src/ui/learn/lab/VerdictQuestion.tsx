@@ -1,10 +1,11 @@
 /** Asks whether a switch is unsafe, stuck or harmless, and gives the reason only after the answer. */
-import { useState } from 'react';
+
 import { type SwitchVerdict, switchVerdictOf, type UnsafeSwitch } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ChangedLine } from '../../components/unsafe/ChangedLine.tsx';
 import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useKeptState } from '../../core/keptState.ts';
 import styles from './LabDialog.module.css';
 
 const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
@@ -12,7 +13,7 @@ const VERDICTS: readonly SwitchVerdict[] = ['unsafe', 'stuck', 'harmless'];
 export function VerdictQuestion({ name, onShowRun }: { readonly name: UnsafeSwitch; readonly onShowRun: () => void }) {
   const texts = useMessages().lab;
   const announceVerdict = useAnnouncedElement('changed');
-  const [answer, setAnswer] = useState<SwitchVerdict>();
+  const [answer, setAnswer] = useKeptState<SwitchVerdict | undefined>(`lab.answer ${name}`, undefined);
   const { rule, premise, purpose } = texts.switches[name];
   const verdict = switchVerdictOf(name);
   return (

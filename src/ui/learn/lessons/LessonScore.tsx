@@ -1,6 +1,8 @@
 /** At a lesson's ending, says how many answers were right, and leads back to each missed question. */
+
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
+import { KeptDetails } from '../../components/KeptDetails.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
 import { resultOf } from './player/lessonResult.ts';
@@ -34,10 +36,10 @@ export function LessonScore({ current, canReview, isCollapsed }: LessonScoreProp
   );
   if (missed && isCollapsed)
     return (
-      <details data-score>
+      <KeptDetails stateName="lessonScore.isOpen" data-score>
         <summary className={styles.score}>{messages.score(result)}</summary>
         {missed}
-      </details>
+      </KeptDetails>
     );
   return (
     <div data-score>

@@ -5,6 +5,7 @@ import { perApp } from '../../core/perApp.ts';
 import { FILE_LESSON_ID, FREE } from '../../core/stores/activity.ts';
 import { ORIGINAL_BRANCH } from '../../core/stores/branches.ts';
 import type { PlaybackControl } from '../../core/stores/pageState.ts';
+import { currentRunId } from '../../session/leftViews.ts';
 import { beginOpenRequest } from '../../session/openRequests.ts';
 import { leaveGuidedRuns, suspendActivity } from '../../session/replaceRun.ts';
 import { challengeSessionOf } from '../challenge/challengeSession.ts';
@@ -60,8 +61,6 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const library = createLessonLibrary(actions.reportChunkError);
   const lateSkip = createLateSkipGuard(store);
   const dispatch = drivePlayer(app, store, lateSkip.onStopReached);
-  /** If the lesson was opened from the article companion, the id of the companion's run, to which `leave` returns. */
-  let companionId: string | undefined;
 
   const player: LessonPlayer = {
     store,
@@ -69,9 +68,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       const target = await library.open(lesson, start.step);
       if (target === undefined || signal.aborted) return;
       if (!start.isPreview && !app.arrangement.getState().isProjected) preferSimpleOnFirstVisit(app);
-      const { run, activity } = runs.getState();
-      if (activity.type !== 'lesson') companionId = activity.type === 'tutorial' ? recent.getState().infoOf(run).id : undefined;
-      dispatch({ type: 'open', target, start });
+      dispatch({ type: 'open', target: { ...target, openedFrom: openerOf(app) }, start });
       await whenLoaded(store);
     },
     async resume(cause, signal) {
@@ -113,9 +110,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       if (current && (isHandedOver(current) || current.lesson.id === FILE_LESSON_ID)) return handOver(app, current.lesson);
       suspendActivity(app);
       const toOwnRun = () => leaveGuidedRuns(app, signal);
-      return companionId === undefined
+      return current?.openedFrom === undefined
         ? toOwnRun()
-        : (await recent.getState().loadManager())?.revisit(companionId, signal, toOwnRun);
+        : (await recent.getState().loadManager())?.revisit(current.openedFrom, signal, toOwnRun);
     },
   };
 
@@ -153,9 +150,16 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   return player;
 }
 
+/** The companion's run that a new lesson is opened from, directly or through the open lesson. */
+function openerOf(app: AppServices): string | undefined {
+  const { activity } = app.runs.getState();
+  if (activity.type === 'lesson') return activity.position?.openedFrom;
+  return activity.type === 'tutorial' ? currentRunId(app) : undefined;
+}
+
 /**
  * Ends the lesson, and leaves its run open for the user to experiment with. The lesson's captions are removed from the run, unless
- * they are the notes of a run file. If the page is in the Simple view, it stays so until the user chooses a view or reloads.
+ * they are the notes of a run file. If the page is in the Simple view, it stays so until the user chooses a view.
  */
 function handOver({ arrangement, runs }: AppServices, { id }: PlayedLesson): void {
   const { run, setActivity } = runs.getState();

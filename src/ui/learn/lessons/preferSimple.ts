@@ -5,7 +5,9 @@ import { NOTHING_OPENED } from '../../core/arrangement/opened.ts';
 
 export function preferSimpleOnFirstVisit(app: AppServices): void {
   const { visits, hasChosenView, linkedViewMode, setViewMode } = app.settings.getState();
-  if (visits > 1 || hasChosenView || linkedViewMode !== undefined || hasUsedPage(app)) return;
+  // A reload counts as a visit, but keeps the first visit's invitation.
+  const isFirstVisit = visits <= 1 || app.pageState.getState().isWelcomeOpen;
+  if (!isFirstVisit || hasChosenView || linkedViewMode !== undefined || hasUsedPage(app)) return;
   setViewMode('simple');
   app.arrangement.dispatch({ type: 'preferSimple' });
 }

@@ -20,7 +20,7 @@ export function publishLessonView({ pageState, runs, scheduler }: AppServices, s
   store.subscribe(({ current }, { current: before }) => {
     update();
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
-    if (current?.steps !== before?.steps) pageState.setState({ showsControls: false });
+    if (before !== undefined && current?.steps !== before.steps) pageState.setState({ showsControls: false });
     const step = current?.where === 'step' ? current.steps[current.at] : undefined;
     pageState.setState({ stepAction: current && actionOf(current), lessonStop: step?.type === 'end' ? undefined : step });
   });

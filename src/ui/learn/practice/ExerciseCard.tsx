@@ -11,6 +11,7 @@ import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { announce } from '../../core/announcer/announcer.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { isFocusFree } from '../../core/focusRecovery.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';
 import { Given, InlineLog } from './Given.tsx';
@@ -118,7 +119,7 @@ function Card({ exercise, choice, onAnswer, children }: ExerciseCardProps) {
 }
 
 function Options({ exercise, choice, onAnswer, labelledBy }: ExerciseCardProps & { readonly labelledBy: string }) {
-  const [selected, setSelected] = useState<readonly number[]>([]);
+  const [selected, setSelected] = useKeptState<readonly number[]>('exercise.selected', []);
   const chooseAll = isChooseAll(exercise.kind);
   const isAnswered = choice !== undefined;
   const chosen = indexesOf(choice ?? selected);

@@ -24,10 +24,6 @@ export function PracticeDialog() {
   const { exercise, placeholder } = useExercise(current);
   const kindNames = deepEqual(kinds, GENERATOR_1_KINDS) ? texts.raftKinds : kinds.map((kind) => texts.kinds[kind]).join(' · ');
   const close = () => app.overlay.getState().close('practice');
-  useEffect(() => {
-    markInUrl(true);
-    return () => markInUrl(false);
-  }, []);
   useEffect(() => app.pageState.setState({ isPracticePaused: false }), [app]);
   function pause(): void {
     app.pageState.setState({ isPracticePaused: true });
@@ -64,14 +60,6 @@ export function PracticeDialog() {
       </div>
     </Dialog>
   );
-}
-
-/** With `?practice` and no seed, a reload continues the exercise. */
-function markInUrl(isOpen: boolean): void {
-  const url = new URL(window.location.href);
-  if (isOpen) url.searchParams.set('practice', '');
-  else url.searchParams.delete('practice');
-  window.history.replaceState(window.history.state, '', url);
 }
 
 /** Opens the exercise's run, paused just after the member's decision, which the Rules panel shows. */

@@ -1,22 +1,22 @@
 /** In a branch that lacks the later annotations, offers the way back to them. */
-import { useState } from 'react';
-import type { Run } from '../../../workers/index.ts';
+
 import { Banner, BannerText } from '../../components/Banner.tsx';
 import { Button } from '../../components/Button.tsx';
 import { findAnnotatedBranch, returnToAnnotatedBranch } from '../../core/actions/annotatedBranch.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useBranches, useRun, useRunState } from '../../core/hooks.ts';
+import { useKeptFlag } from '../../core/keptState.ts';
 
 export function BackToNotesBanner() {
   const messages = useMessages().annotations;
   const app = useApp();
   const run = useRun();
-  const [closedIn, setClosedIn] = useState<Run>();
+  const [isClosed, close] = useKeptFlag('backToNotes.isClosed', run);
   // Subscribes to the inputs of `findAnnotatedBranch`.
   useBranches(({ marksByBranch }) => marksByBranch);
   useRunState(({ annotations }) => annotations);
   const branch = findAnnotatedBranch(app);
-  if (branch === undefined || closedIn === run) return undefined;
+  if (branch === undefined || isClosed) return undefined;
   return (
     <Banner
       variant="compact"
@@ -26,7 +26,7 @@ export function BackToNotesBanner() {
           {messages.back}
         </Button>
       }
-      close={{ label: messages.stay, onClick: () => setClosedIn(run) }}
+      close={{ label: messages.stay, onClick: close }}
     >
       <BannerText>{messages.inOtherBranch}</BannerText>
     </Banner>

@@ -2,7 +2,8 @@
  * The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to
  * recover.
  */
-import { type ReactNode, useLayoutEffect, useState } from 'react';
+
+import { type ReactNode, useLayoutEffect } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
@@ -10,13 +11,14 @@ import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useTimedFrame } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {
   const texts = useMessages().recovery;
   const recovery = useFrame(recoveryOf, deepEqual);
-  const [dismissed, dismiss] = useState('');
+  const [dismissed, dismiss] = useKeptState('recovery.dismissed', '');
   const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
   const isShown = recovery !== undefined && key !== dismissed;
   const { pageState } = useApp();

@@ -1,9 +1,11 @@
 /** Queries the historian for the operations around a time, and chooses between them and those of a violation. */
-import { useMemo, useState } from 'react';
+
+import { useMemo } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
 import { type HistoryConflict, type HistoryOperation, historyVerdict, type OrderVerdict } from '../../../view/index.ts';
 import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRun, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
 
@@ -37,7 +39,7 @@ export function useShownHistory(centre: number | undefined): HistoryState {
     until: live,
   }));
   const conflict = page?.conflict !== undefined && page.conflict.time <= playhead ? page.conflict : undefined;
-  const [wantsAll, setWantsAll] = useState(false);
+  const [wantsAll, setWantsAll] = useKeptState('history.wantsAll', false);
   const isWithheld = (page?.until ?? 0) > live;
   const shown = useMemo((): ShownHistory | undefined => {
     if (page === undefined || isWithheld) return undefined;

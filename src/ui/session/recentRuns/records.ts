@@ -28,7 +28,7 @@ export function recentKey(tab: string, id: string): string {
  */
 export function historyOf(tab: string, run: Omit<TabRun, 'savedAt'>, isContinued: boolean): TabHistory & { activity: Activity } {
   const { info, keys, activity }: TabHistory = run.history ?? {
-    info: { id: tab, isGuided: isContinued && WEB_STORAGE.lessonPosition.read() !== undefined, isEdited: looksEdited(run) },
+    info: { id: tab, isGuided: isContinued && WEB_STORAGE.legacyLesson.read() !== undefined, isEdited: looksEdited(run) },
     keys: [recentKey(tab, migratedId(tab))],
   };
   return { info, keys, activity: isActivity(activity) ? activity : migrateActivity(info, isContinued ? info.id : undefined) };

@@ -15,7 +15,6 @@ import { resumeLesson } from '../../../../src/ui/learn/lessons/openLesson.ts';
 import { stateAt, withEarlierAnswers } from '../../../../src/ui/learn/lessons/player/lessonState.ts';
 import { performEffect } from '../../../../src/ui/learn/lessons/player/performEffect.ts';
 import { questionSteps, stepsOf } from '../../../../src/ui/learn/lessons/player/steps.ts';
-import { loadLessonPosition } from '../../../../src/ui/learn/lessons/player/storedPosition.ts';
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
 import { resetCluster, returnToPreviousRun } from '../../../../src/ui/session/replaceRun.ts';
@@ -73,7 +72,7 @@ test('a branch is stored as one, and the way back leads to the lesson’s own ru
   const own = run();
   app.actions.inject({ type: 'pause', member: 2 });
   await vi.waitUntil(() => app.toasts.getState().current, { interval: 1, timeout: WAIT_TIMEOUT_MS });
-  expect([shown()?.where, loadLessonPosition()?.isAway, press('next')]).toEqual(['branch', true, false]);
+  expect([shown()?.where, app.tab.getState().lesson?.isAway, press('next')]).toEqual(['branch', true, false]);
   expect(stopsOf(run().state().annotations.marks).at(-1)?.at, 'playback has no later stop').toBe(own.playhead());
   expect(app.branches.getState().tree?.branches[0]?.name).toBe(LESSON.title.en);
   player.returnToLesson();
@@ -120,7 +119,7 @@ test('Back returns from a cluster that was handed over, unless the user has work
   await player.leave();
   expect([app.runs.getState().activity.type, readProgress().intro?.isDone]).toEqual(['free', true]);
   await player.open('intro', { step: 'stored' });
-  expect(loadLessonPosition()?.step).toBe(0);
+  expect(app.tab.getState().lesson?.step).toBe(0);
 });
 
 test('restoring an earlier run of the lesson keeps the answers given since', async () => {

@@ -1,6 +1,8 @@
 /** Folds a challenge and the headline once they leave the picture below them too little height. */
-import { useEffect, useState } from 'react';
+
+import { useEffect } from 'react';
 import { useApp } from '../../../core/appContext.tsx';
+import { useKeptState } from '../../../core/keptState.ts';
 import { observeSizes } from '../../../core/rendering/observeSizes.ts';
 import type { TaskFold } from '../../../learn/challenge/ChallengeBar.tsx';
 
@@ -11,8 +13,8 @@ const MIN_PICTURE_HEIGHT = 240;
 export function useTaskFold(picture: HTMLElement | null): TaskFold | undefined {
   const { tokens } = useApp();
   // It stays true, because folding gives the picture its height back.
-  const [isFoldable, setFoldable] = useState(false);
-  const [isKeptOpen, setKeptOpen] = useState(false);
+  const [isFoldable, setFoldable] = useKeptState('task.isFoldable', false);
+  const [isKeptOpen, setKeptOpen] = useKeptState('task.isKeptOpen', false);
   useEffect(() => {
     if (picture === null) return;
     return observeSizes([picture], () => {
@@ -20,6 +22,6 @@ export function useTaskFold(picture: HTMLElement | null): TaskFold | undefined {
       const isBelowText = picture.offsetLeft === 0;
       if (picture.isConnected && isBelowText && picture.offsetHeight < MIN_PICTURE_HEIGHT * tokens.scale()) setFoldable(true);
     });
-  }, [picture, tokens]);
+  }, [picture, tokens, setFoldable]);
   return picture === null ? undefined : { isFoldable, isFolded: isFoldable && !isKeptOpen, setKeptOpen };
 }

@@ -33,9 +33,12 @@ export interface LessonState {
   readonly doneTaskCount: number;
   /** The step of the question that the user has gone back to from the ending. */
   readonly reviewed?: number | undefined;
+  /** See `LessonPlace.openedFrom`. */
+  readonly openedFrom?: string | undefined;
 }
 
-export function placeOf({ lesson, at, chosen, doneTaskCount, reviewed }: LessonState): LessonPlace {
+export function placeOf(state: LessonState): LessonPlace {
+  const { lesson, at, chosen, doneTaskCount, reviewed, openedFrom, isTakenOver, isAutoplay } = state;
   return {
     id: lesson.id,
     step: at,
@@ -43,6 +46,9 @@ export function placeOf({ lesson, at, chosen, doneTaskCount, reviewed }: LessonS
     version: versionOf(lesson),
     ...(doneTaskCount > 0 && { doneTaskCount }),
     ...(reviewed !== undefined && { reviewed }),
+    ...(openedFrom !== undefined && { openedFrom }),
+    ...(isTakenOver && { isTakenOver }),
+    ...(isAutoplay && { isAutoplay }),
   };
 }
 

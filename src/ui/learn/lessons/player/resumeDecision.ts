@@ -1,8 +1,8 @@
 /** Decides where a lesson continues after a reload, or after Undo, Back or Forward has restored one of its runs. Pure. */
 import { type Activity, FILE_LESSON_ID, isReadOnly } from '../../../core/stores/activity.ts';
+import type { LessonPosition } from '../../../core/tabStore.ts';
 import { type LessonState, lastStepOf } from './lessonState.ts';
 import { isCurrentVersion } from './lessonVersion.ts';
-import type { LessonPosition } from './storedPosition.ts';
 
 /** 'link': a reload with a link to another run. */
 export type ResumeCause = 'reload' | 'link' | 'restore';

@@ -12,7 +12,7 @@ import type { Dispatch } from './performEffect.ts';
 import type { LessonStore } from './playerState.ts';
 import { decideResume, type ResumeCause, type ResumeDecision, type ResumeSource, resumeSource } from './resumeDecision.ts';
 import { isUnmodifiedScene } from './sceneRun.ts';
-import { loadLessonPosition, saveLessonPosition } from './storedPosition.ts';
+import { saveLessonPosition } from './storedPosition.ts';
 
 interface Player {
   readonly store: LessonStore;
@@ -22,14 +22,16 @@ interface Player {
 
 export async function resumePlayer(app: AppServices, player: Player, cause: ResumeCause, signal: AbortSignal): Promise<void> {
   const before = app.runs.getState();
-  const source = resumeSource(cause, before.activity, loadLessonPosition());
+  const source = resumeSource(cause, before.activity, app.tab.getState().lesson);
   const stored = await loadState(player.library, source, before.run);
   const { run, activity, clusterKey } = app.runs.getState();
   const { current, previous } = player.store.getState();
   if (current !== undefined) return;
   const hasEnded = before.activity.type === 'lesson' && activity.type !== 'lesson';
   if (clusterKey !== before.clusterKey || hasEnded) return saveLessonPosition(app, undefined);
-  const loaded = stored && withEarlierAnswers(stored, previous);
+  const { openedFrom, isTakenOver = false, isAutoplay = false } = source.position ?? {};
+  const controls = cause === 'reload' && { isTakenOver, isAutoplay };
+  const loaded = stored && { ...withEarlierAnswers(stored, previous), openedFrom, ...controls };
   const scene = loaded && sceneOf(loaded);
   const decision = decideResume({
     ...source,

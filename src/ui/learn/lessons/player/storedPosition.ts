@@ -3,40 +3,23 @@
 import type { AppServices } from '../../../core/appContext.tsx';
 import { FILE_LESSON_ID, type LessonPlace } from '../../../core/stores/activity.ts';
 import { isInProgress, readProgress, saveProgress } from '../../../persistence/courseProgress.ts';
-import { WEB_STORAGE } from '../../../persistence/storage.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import { type LessonState, lessonActivity, placeOf } from './lessonState.ts';
 import { migratePlace, versionOf } from './lessonVersion.ts';
-
-export interface LessonPosition extends Omit<LessonPlace, 'step'> {
-  /** Index of the step, or 'challenge'. */
-  readonly step: number | 'challenge';
-  /** Whether the current run was a branch, or another run than the lesson's. The name is stored. */
-  readonly isAway: boolean;
-}
-
-/** Undefined: the tab is not in a lesson. */
-export function loadLessonPosition(): LessonPosition | undefined {
-  const position = WEB_STORAGE.lessonPosition.read();
-  const { search } = window.location;
-  return position && { ...position, isAway: position.isAway === true || (position.search ?? search) !== search };
-}
 
 /**
  * Writes the run's activity and the tab's position.
  * @param state undefined: the tab is no longer in a lesson
  */
-export function saveLessonPosition({ runs }: AppServices, state: LessonState | undefined): void {
+export function saveLessonPosition({ runs, tab }: AppServices, state: LessonState | undefined): void {
   if (state !== undefined) runs.getState().setActivity(lessonActivity(state));
-  WEB_STORAGE.lessonPosition.write(
-    state && {
+  tab.setState({
+    lesson: state && {
       ...placeOf(state),
       step: state.where === 'challenge' ? 'challenge' : state.at,
-      version: versionOf(state.lesson),
       isAway: state.where === 'branch',
-      search: window.location.search,
     },
-  );
+  });
 }
 
 /** Writes the progress in the course or the assignment. */

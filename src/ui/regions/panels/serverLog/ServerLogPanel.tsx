@@ -24,6 +24,7 @@ import { useIsOperatorView } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useArrangement, useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { useKeptState } from '../../../core/keptState.ts';
 import { useFollowEnd } from '../../../core/rendering/useFollowEnd.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
@@ -38,10 +39,10 @@ const FOLLOW_OPTIONS = { rowSelector: 'li', limitOf: highlightedTop };
 export function ServerLogPanel() {
   const messages = useMessages().panels;
   const [isFollowing, setFollowing] = useState(true);
-  const [level, setLevel] = useState<PanelLineLevel>('info');
-  const [text, setText] = useState('');
+  const [level, setLevel] = useKeptState<PanelLineLevel>('serverLog.level', 'info');
+  const [text, setText] = useKeptState('serverLog.text', '');
   const member = useLogMember(isFollowing && text === '' && level === 'info');
-  const [isJson, setJson] = useState(false);
+  const [isJson, setJson] = useKeptState('serverLog.isJson', false);
   const deferredText = useDeferredValue(text);
   const revision = useRunState((state) => state.revision);
   // For a stopped member, shows what it logged up to the end of its process.

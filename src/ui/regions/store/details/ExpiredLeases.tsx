@@ -1,10 +1,11 @@
 /** The leases that have expired lately, each with the keys that went with it, its log entry and the reason. */
-import { useState } from 'react';
+
 import { deepEqual } from '../../../../base/index.ts';
 import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useTimedFrame } from '../../../core/hooks.ts';
+import { useKeptState } from '../../../core/keptState.ts';
 import { useFollowCause } from '../../panels/inspector/parts/useFollowCause.ts';
 import shared from '../../panels/shared/List.module.css';
 import { ExpandedWhy } from './ExpandedWhy.tsx';
@@ -34,7 +35,7 @@ export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLea
 function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { readonly lease: ExpiredLease }) {
   const text = useMessages().storeDetails.expired;
   const follow = useFollowCause();
-  const [isExplained, setExplained] = useState(false);
+  const [isExplained, setExplained] = useKeptState('expiredLeases.isExplained', false);
   return (
     <li className={shared.item} data-expired-lease={id}>
       <div className={shared.text}>

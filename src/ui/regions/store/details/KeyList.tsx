@@ -1,11 +1,11 @@
 /** The Store's keys: the queues of locks, a prefix filter, and the table of one member's keys at the chosen revision. */
 
-import { useState } from 'react';
 import { memberName } from '../../../../base/index.ts';
 import type { KeyListing } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement, useFrame } from '../../../core/hooks.ts';
+import { useKeptState } from '../../../core/keptState.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';
@@ -25,8 +25,8 @@ const MAX_ROWS = 400;
 export function KeyList({ member }: { readonly member: number }) {
   const text = useMessages().storeDetails.keys;
   const { arrangement } = useApp();
-  const [typed, setTyped] = useState<string>();
-  const [limit, setLimit] = useState(INITIAL_ROWS);
+  const [typed, setTyped] = useKeptState<string | undefined>('keyList.typed', undefined);
+  const [limit, setLimit] = useKeptState('keyList.limit', INITIAL_ROWS);
   const revision = useArrangement((shown) => shown.revision);
   const prefix = typed ?? '';
   const listing = useHistoryQuery(`${useStoreQueryKey(member)} ${revision} ${limit} ${prefix}`, (run, time) =>

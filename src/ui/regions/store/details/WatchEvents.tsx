@@ -1,9 +1,10 @@
 /** The events that one watch has received. Selecting one highlights its revision and explains why it was sent. */
-import { useState } from 'react';
+
 import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
+import { useKeptState } from '../../../core/keptState.ts';
 import shared from '../../panels/shared/List.module.css';
 import { ExpandedWhy } from './ExpandedWhy.tsx';
 import { useRevisionHighlight } from './revisionHooks.ts';
@@ -19,8 +20,8 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
   const text = useMessages().storeDetails.events;
   const { arrangement, selection } = useApp();
   const highlightOf = useRevisionHighlight();
-  const [isExpanded, setExpanded] = useState(false);
-  const [explained, setExplained] = useState<string>();
+  const [isExpanded, setExpanded] = useKeptState(`watchEvents.isExpanded ${call}`, false);
+  const [explained, setExplained] = useKeptState<string | undefined>(`watchEvents.explained ${call}`, undefined);
   // The explained event stays while newer ones arrive.
   const shown = events
     .filter((event, at) => isExpanded || at >= events.length - COLLAPSED_EVENTS || idOf(event) === explained)

@@ -1,7 +1,9 @@
 /** The frame of every view of the inspector: a title, the main content, and a footer with links and folds. */
-import { createContext, type ReactNode, useContext, useLayoutEffect, useRef, useState } from 'react';
+
+import { createContext, type ReactNode, useContext, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useArrangement } from '../../../../core/hooks.ts';
+import { useKeptState } from '../../../../core/keptState.ts';
 import styles from './InspectorView.module.css';
 import { Section } from './parts.tsx';
 
@@ -36,7 +38,7 @@ export function InspectorView(props: InspectorViewProps) {
   const { title, subtitle, links, folds = [], initialFold, trailing, questions, children } = props;
   const slot = useContext(TitleSlot);
   const isMaximized = useArrangement(({ maximized }) => maximized === 'panel');
-  const [openId, setOpenId] = useState(initialFold);
+  const [openId, setOpenId] = useKeptState('inspector.fold', initialFold);
   const scroller = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const offered = folds.filter((fold) => fold !== false);
