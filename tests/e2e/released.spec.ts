@@ -24,6 +24,7 @@ import {
   openPage,
   pause,
   pauseWhenReady,
+  prompt,
   ready,
   replacing,
   runLine,
@@ -266,11 +267,15 @@ test('21839cd2: running programs go on from storage that has a checkpoint, and f
     await expect(output).toContainText('still');
     await sessionTab(page, 4).click();
     await expect(output).toContainText('watch /app/ --prefix');
+    // Only a running `lock` or `elect` releases its key at Ctrl-C, and only `lease keep-alive` lets `alive` outlast its 10 s.
+    for (const client of [2, 3]) {
+      await sessionTab(page, client).click();
+      await prompt(page).press('Control+c');
+    }
     await sessionTab(page, 6).click();
-    // Each key expires within 60 s unless its program renews the lease.
-    await advanceBy(page, 70 * SECOND);
+    await advanceBy(page, 11 * SECOND);
     const keys = await runLine(page, 'get "" --prefix --keys-only');
-    expect(keys.join(' ')).toMatch(/alive .* job\/\w+ .* svc\/\w+/);
+    expect(keys.filter((key) => key !== '')).toEqual(['alive', 'color', 'name']);
     await runLine(page, 'put alive again --ignore-lease');
     await advanceBy(page, SECOND);
     await sessionTab(page, 5).click();
