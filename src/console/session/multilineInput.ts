@@ -13,20 +13,23 @@ export interface MultilineShell extends Shell {
 export interface MultilineOptions {
   /** Receives each complete command; defaults to the shell's `submit`. */
   readonly submit?: (text: string) => void;
-  /** Receives the buffered lines as they may be shown. */
-  readonly onPendingLines?: (pending: string) => void;
+  /** Receives the buffered lines as they may be shown. @param isWhole false for a summary, which hides a password */
+  readonly onPendingLines?: (pending: string, isWhole: boolean) => void;
+  /** The buffered lines of a restored session. */
+  readonly initialLines?: string;
 }
 
 /** Wraps a shell. Ctrl-C abandons the buffered lines, and Ctrl-D submits them as they are. */
 export function withMultilineInput(
   shell: Shell,
-  { submit = shell.submit, onPendingLines = () => {} }: MultilineOptions = {},
+  { submit = shell.submit, onPendingLines = () => {}, initialLines = '' }: MultilineOptions = {},
 ): MultilineShell {
-  let pending = '';
+  let pending = initialLines;
   const setPending = (text: string): void => {
     if (text === pending) return;
     pending = text;
-    onPendingLines(text === '' ? '' : `${shell.shownText(text.slice(0, -1))}\n`);
+    const shown = text === '' ? '' : `${shell.shownText(text.slice(0, -1))}\n`;
+    onPendingLines(shown, shown === text);
   };
   const flush = (text: string): void => {
     setPending('');

@@ -132,14 +132,17 @@ export function stepSession(state: SessionState, action: SessionAction): Session
   }
 }
 
-/** Returns the state before the running command started, with that command first in the queue, so another shell can rerun it. */
+/** Returns the state before the running command started, with that command and its input first in the queue, for another shell. */
 export function requeueRunningCommand(state: SessionState): SessionState {
   const { running } = state;
   if (running === undefined) return state;
   const lines = state.lines.filter((line) => line.command !== running.command);
   // The rerun produces the same lines, so reuse their numbers.
   const nextLine = state.lines.find((line) => line.command === running.command)?.number ?? state.nextLine;
-  const queue: readonly QueuedInput[] = [{ is: 'command', text: running.line, isUnread: true }, ...state.queue];
+  const echoes = state.lines.flatMap((line) => (line.kind === 'echo' && line.command === running.command ? line.text : []));
+  const read = echoes.includes(running.line) ? echoes.slice(echoes.indexOf(running.line) + 1) : [];
+  const input = read.map((text): QueuedInput => ({ is: 'input', text, isSecret: false, wasEchoed: true }));
+  const queue: readonly QueuedInput[] = [{ is: 'command', text: running.line, isUnread: true }, ...input, ...state.queue];
   return { ...state, running: undefined, nextCommand: running.command, lines, nextLine, queue };
 }
 
@@ -202,6 +205,7 @@ function sendInput(state: SessionState, text: string, echo: string | undefined, 
 function feedQueuedInput(state: SessionState, at: number): SessionStep {
   const [entry, ...queue] = state.queue;
   if (entry === undefined || !wantsInput(state)) return withoutCommands(state);
+  if (entry.is === 'input' && entry.wasEchoed && wantsSecret(state)) return withoutCommands(state);
   // Never consume a command as a password; prompt the user instead.
   if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
     return withoutCommands(state);

@@ -46,8 +46,11 @@ export type QueuedInput =
       /** On the last command of a paste: its commands that were taken for output. */
       readonly skipped?: readonly string[];
     }
-  /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
-  | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean }
+  /**
+   * A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. `wasEchoed`: a resumed
+   * command has read it before, and not as a password.
+   */
+  | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean; readonly wasEchoed?: boolean }
   /** A whole paste that needs the shell's parser. It has a `summary` if it may hold a password. */
   | { readonly is: 'script'; readonly text: string; readonly summary?: string | undefined }
   /** A whole paste that is rejected, so none of it runs. */

@@ -13,6 +13,8 @@ export interface ConsoleTab {
   readonly session: SessionState;
   /** The lines typed so far of a multi-line command, with their newlines; '' if there are none. */
   readonly begun: string;
+  /** `begun` is no summary, so a restored session can continue it. Missing in records of release 0.12.0 and earlier. */
+  readonly isBegunWhole?: boolean | undefined;
   /** Endpoint changes by line number, so that old prompts keep their member's name. */
   readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
   /** Number of the first line that the user has not seen. */

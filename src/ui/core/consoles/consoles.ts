@@ -169,9 +169,11 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           if (tab !== undefined) get().setMember(client, exportedMember(run, tab) ?? tab.member);
         },
       );
+      const begun = before?.isBegunWhole ? before.begun : '';
       const input = withMultilineInput(baseShell, {
         submit: (text) => submitTyped(run, store, client, text, options.canSplit()),
-        onPendingLines: (begun) => change(client, { begun }),
+        onPendingLines: (shown, isBegunWhole) => change(client, { begun: shown, isBegunWhole }),
+        initialLines: begun,
       });
       const interrupt = () => {
         const meant = isWritable() ? sessionToInterrupt(get(), client, options.isOpen() && options.canSplit()) : client;
@@ -185,7 +187,15 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       const shell = { ...input, interrupt };
       shells.set(client, shell);
       const session = shell.state();
-      const fresh = { client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
+      const fresh = {
+        client,
+        member,
+        session,
+        begun,
+        isBegunWhole: true,
+        asked: [{ fromLine: 0, member }],
+        seen: session.nextLine,
+      };
       if (before === undefined) return fresh;
       // The notice about the restarted shell does not count as unread output.
       return { ...fresh, asked: before.asked, seen: before.seen + (before.hasShellData === true ? 1 : 0) };

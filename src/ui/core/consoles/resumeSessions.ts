@@ -6,6 +6,8 @@ import {
   type SessionLine,
   type SessionState,
   type Shell,
+  wantsInput,
+  wantsSecret,
 } from '../../../console/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { withShellNotice } from './carriedSessions.ts';
@@ -23,33 +25,32 @@ export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell 
   publishEndedPrograms(run, sessions);
 }
 
-/** The command runs again, and gets the responses that it had. A script cannot, and neither can a command that has read input. */
+/** The command runs again, and gets the input and the responses that it had. A script cannot, and passwords are not stored. */
 function resumeCommand(run: Run, tab: ConsoleTab, shell: Shell, shellResetText: () => string): void {
   const { running, queue, lines } = tab.session;
   if ((running ?? queue[0]) === undefined) return;
-  // A run file does not say when the command started.
-  const isRepeated = run.resume(tab.client, running?.calls ?? [], shell.resume, running?.since || undefined);
+  // A run file has neither the time at which the command started, nor its lines.
+  const since = running?.since || undefined;
+  const isRepeated = run.resume(tab.client, running?.calls ?? [], shell.resume, since);
   if (running === undefined) return;
-  if (!isRepeated || shell.isBusy()) {
+  const isCleared = since !== undefined && !lines.some(({ kind, command }) => kind === 'echo' && command === running.command);
+  // The lines that it had read may be among the cleared ones.
+  const lacksInput = isCleared && wantsInput(shell.state());
+  if (!isRepeated || lacksInput || shell.isBusy()) {
     shell.replaceSession(withShellNotice(endRunningCommand(tab.session, run.live()), tab, shellResetText));
     return;
   }
-  // A run file has no lines of the command either.
-  const isCleared = running.since > 0 && !lines.some(({ kind, command }) => kind === 'echo' && command === running.command);
-  if (isCleared) {
-    shell.replaceSession(withoutClearedOutput(withShellNotice(tab.session, tab, shellResetText), shell.state(), run.openAt));
-    return;
-  }
-  // Resuming replaces the command's lines, so its `notRun` hints are added again.
-  for (const line of lines.filter(({ command }) => command === running.command))
-    if (line.kind === 'hint' && line.hint.code === 'notRun') shell.reportNotRun(line.hint.commands);
+  // A command that asks for its password again must show that prompt.
+  if (since === undefined || wantsSecret(shell.state())) return;
+  const shownUntil = Math.max(since, lines.at(-1)?.at ?? 0, isCleared ? run.openAt - 1 : 0);
+  shell.replaceSession(withStoredLines(shell.state(), withShellNotice(tab.session, tab, shellResetText), shownUntil));
 }
 
-/** The stored lines, followed by those that the resumed command has printed since the time `storedAt`. */
-function withoutClearedOutput(stored: SessionState, resumed: SessionState, storedAt: number): SessionState {
-  const knownUntil = Math.max(storedAt - 1, stored.running?.since ?? 0, stored.lines.at(-1)?.at ?? 0);
-  const newer = resumed.lines.filter(({ at }) => at > knownUntil).map((line, i) => ({ ...line, number: stored.nextLine + i }));
-  return { ...resumed, lines: [...stored.lines, ...newer], nextLine: stored.nextLine + newer.length };
+/** Replaces what the command has printed again, up to the time `shownUntil`, with the lines that the user had on the screen. */
+function withStoredLines(resumed: SessionState, stored: SessionState, shownUntil: number): SessionState {
+  const isNew = ({ at, command }: SessionLine) => at > shownUntil || command >= stored.nextCommand;
+  const added = resumed.lines.filter(isNew).map((line, i) => ({ ...line, number: stored.nextLine + i }));
+  return { ...resumed, lines: [...stored.lines, ...added], nextLine: stored.nextLine + added.length };
 }
 
 /** Background jobs ended with the old shell. Their open calls, such as a watch, would stay on the stage. */

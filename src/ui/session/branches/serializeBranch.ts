@@ -80,7 +80,9 @@ function userStateAt({ undoSteps, clearedAt = 0 }: UserState, end: number): User
 export function withPendingInput(sessions: Sessions, latest: Sessions | undefined): Sessions {
   const tabs = sessions.tabs.map((tab) => {
     const now = latest?.tabs.find(({ client }) => client === tab.client);
-    return now === undefined ? tab : { ...tab, begun: now.begun, session: { ...tab.session, input: now.session.input } };
+    if (now === undefined) return tab;
+    const { begun, isBegunWhole, session } = now;
+    return { ...tab, begun, isBegunWhole, session: { ...tab.session, input: session.input } };
   });
   return { ...sessions, tabs };
 }

@@ -75,6 +75,44 @@ test.each([
   expect(outputOf(again, 1)).toEqual(['PUT', 'k', 'new', 'PUT', 'k', 'newer']);
 });
 
+describe('a command that has read input', () => {
+  async function typeLines(page: Page, lines: readonly string[], client = 1): Promise<void> {
+    for (const line of lines) {
+      await page.consoles.getState().shell(client)?.enter(line);
+      await page.run.advanceTo(page.run.live() + SECOND / 10);
+    }
+  }
+  const endedBy = ({ run }: Page) => endedProgramsOf(run).getState();
+
+  test.each([
+    ['a transaction', ['', 'txn -i', 'value("a") = "1"', ''], ['put b 1', '', 'put b 2', ''], 'FAILURE'],
+    ['a watch', ['watch -i', 'watch a', 'watch b'], [], 'PUT'],
+    ['an unfinished line', ['put a "one'], ['two"'], 'OK'],
+  ])('goes on after a reload: %s', async (_, before, after, result) => {
+    const page = openPage();
+    await typeLines(page, before);
+    const reloaded = await reopen(page, serializeBranch);
+    expect(sessionOf(reloaded)?.lines).toEqual(sessionOf(page)?.lines);
+    await typeLines(reloaded, after);
+    reloaded.consoles.getState().add();
+    await typeLines(reloaded, ['put b 3'], 2);
+    expect(outputOf(reloaded, 1)).toContain(result);
+  });
+
+  test('is ended if that input was cleared', async () => {
+    const page = openPage();
+    await typeLines(page, ['txn -i', 'value("a") = "1"']);
+    page.consoles.getState().shell(1)?.clear();
+    expect(endedBy(await reopen(page, serializeBranch))).toMatchObject([{ line: 'txn -i' }]);
+  });
+
+  test('is ended if it has logged in with a password, for which no visible line is taken', async () => {
+    const page = openPage();
+    await typeLines(page, ['txn -i --user alice', 'secret', 'value("a") = "1"']);
+    expect(endedBy(await reopen(page, serializeBranch))).toMatchObject([{ line: 'txn -i --user alice' }]);
+  });
+});
+
 test('a command that waits for Play keeps its line in a branch', async () => {
   const page = openPage();
   page.consoles.getState().submit(1, 'watch k');
