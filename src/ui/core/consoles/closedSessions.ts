@@ -1,4 +1,4 @@
-/** Keeps closed sessions, so that a branch from before the closing has the console of every program that runs in it. Pure. */
+/** Keeps closed sessions, so that a branch or a link from before the closing has the console of every program in it. Pure. */
 import { commandAt } from '../../../console/index.ts';
 import { withoutPasswords } from './carriedSessions.ts';
 import { withSession } from './consolePanes.ts';
@@ -10,8 +10,12 @@ export function withClosed(closed: readonly ClosedSession[], tab: ConsoleTab, cl
   return running === undefined && finished.length === 0 ? closed : [...closed, { ...withoutPasswords(tab), closedAt }];
 }
 
-/** Opens the closed sessions that ran a command just before `end` (virtual µs), in the active session's pane. */
-export function withReopened(sessions: Sessions, end: number): Sessions {
+/**
+ * Opens the closed sessions that ran a command just before `end`, in the active session's pane. Times are virtual µs.
+ * @param live the run's end, which includes a closing that waits for Play
+ */
+export function withReopened(sessions: Sessions, end: number, live: number): Sessions {
+  if (end >= live) return sessions;
   const { closed = [], active } = sessions;
   const wasRunning = ({ closedAt, session }: ClosedSession) => closedAt >= end && commandAt(session, end) !== undefined;
   const reopened = closed.filter(wasRunning).map(({ closedAt: _, ...tab }) => tab);

@@ -2,6 +2,7 @@
 import { commandAt, isLogOrProgressLine, isUnknownOutcomeHint, settledIndexOf, withSettledIndex } from '../../../console/index.ts';
 import { formatHint, type Messages } from '../../../i18n/index.ts';
 import type { Run, SavedConsoleTab, SavedRun } from '../../../workers/index.ts';
+import { withReopened } from '../../core/consoles/closedSessions.ts';
 import type { ConsoleTab, Sessions } from '../../core/consoles/consoles.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportLines, type HintFormatter, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
@@ -79,7 +80,7 @@ function exportUpTo(
   const pending = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: executed.length + i, action }));
   const journal = [...executed, ...pending];
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
-  const tabs = (sessions?.tabs ?? []).slice(-MAX_TABS);
+  const tabs = sessions === undefined ? [] : withReopened(sessions, end, run.live).tabs.slice(-MAX_TABS);
   const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
   const exportedTabs = tabs.map((tab) => exportTab(tab, { end, until, calls, formatHintText }));
   return {

@@ -58,7 +58,7 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     userState: userStateAt(userStateOf(run).getState(), end),
     examples: { exampleCalls: run.exampleCalls, planned: [] },
     about: { ...run.state().annotations, marks: marks.map((mark) => withoutLaterReveal(mark, end)) },
-    sessions: sessions && sessionsAt(withReopened(sessions, end), end, calls),
+    sessions: sessions && sessionsAt(withReopened(sessions, end, run.live()), end, calls),
   };
 }
 

@@ -155,3 +155,13 @@ test('closing a console in the past ends its program, in a branch', async () => 
       .map(({ action }) => action.type),
   ]).toEqual([[1], ['call', 'cancel']]);
 });
+
+test('a link has a closed console only if it ends before the closing', async () => {
+  const page = await openWithWatch();
+  const linkedPrograms = () =>
+    exportToPlayhead(page.run(), page.app.sessions(page.run()), ENGLISH).consoles.tabs.map(({ running }) => running?.line);
+  page.consoles().close(2);
+  expect(linkedPrograms()).toEqual([undefined]);
+  page.run().seek(3.5 * SECOND);
+  expect(linkedPrograms()).toEqual([undefined, 'watch k']);
+});
