@@ -1,29 +1,36 @@
 /**
  * The headline: a large line with the consequence of the latest event, and a small one with its mechanism. A caption at the
- * playhead replaces both.
+ * playhead replaces both. `headlineParts.ts` chooses the parts that are drawn.
  */
 
-import { m } from 'framer-motion';
-import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
-import { estimateTextWidth } from '../../../base/index.ts';
-import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
+import { type ReactNode, useEffect, useState } from 'react';
+import type { PhaseRowData } from '../../../view/index.ts';
 import { Toasts } from '../../components/Toasts.tsx';
-import { Words } from '../../components/Words.tsx';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useActivity, useArrangement, useRun, useRunState, useStageTool, useToasts } from '../../core/hooks.ts';
-import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { isToastDrawn } from '../../core/stores/toasts.ts';
 import { usePhaseRow } from '../../core/usePhaseRow.ts';
 import { usePhaseVisit } from '../../core/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
+import { LargeLine, SmallLine } from './HeadlineLines.tsx';
 import { BranchButton, PendingActions, ShowInStoreButton, usePendingActions, WhyButton } from './headlineLinks.tsx';
+import {
+  FORMS,
+  fitParts,
+  type HeadlineForm,
+  type HeadlineSentences,
+  type HeadlineSituation,
+  rowStateOf,
+  TYPE_STEPS,
+  wantedParts,
+} from './headlineParts.ts';
 import { PhaseRow } from './PhaseRow.tsx';
 import { useHeadlineAnnouncement } from './useHeadlineAnnouncement.ts';
 import { useOverflowCount } from './useOverflowCount.ts';
-import { useStatus, wordLines } from './useStatus.ts';
+import { type HeadlineStatus, useStatus, wordLines } from './useStatus.ts';
 
 /** Lazy-loaded when a run has annotations. */
 export const LazyAnnotations = lazyComponent(
@@ -31,27 +38,9 @@ export const LazyAnnotations = lazyComponent(
   () => undefined,
 );
 
-/** The requests that the Store draws. */
-const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch)/;
-
-/** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
-const FADE_FROM = { opacity: 0.3 };
-
-/** The stylesheet has this many smaller sizes of type for a box. */
-const TYPE_STEPS = 3;
-
 export interface HeadlineProps {
-  /**
-   * `box` wraps within the height that the layout gives it. Embeds have `row`, with one large line, or `stack`, with two. `compact`
-   * has a phone's type, and `brief` keeps only the statement. These keep their height whatever the sentences are. `column` grows
-   * with them.
-   */
-  readonly form: 'box' | 'row' | 'stack' | 'compact' | 'brief' | 'column';
-  /**
-   * `statement` leaves the reason out, and `blank` keeps the sentences' space. With `none`, only a tool's hint, the pending actions
-   * and the toast are left.
-   */
-  readonly sentences: 'shown' | 'statement' | 'blank' | 'none';
+  readonly form: HeadlineForm;
+  readonly sentences: HeadlineSentences;
   readonly actions?: ReactNode;
   /** The layout has quick actions, here or elsewhere. */
   readonly hasActions?: boolean;
@@ -63,141 +52,62 @@ export interface HeadlineProps {
 }
 
 export function Headline(props: HeadlineProps) {
-  const { form, sentences, actions, hasActions = false, hasToast = false, hasUndo = false, hasList = false } = props;
-  const messages = useMessages();
-  const { chrome, diagnoses } = messages;
-  const run = useRun();
-  const visit = usePhaseVisit();
-  const row = usePhaseRow((each) => each);
-  const isMoving = useRunState(({ playing }) => playing && row?.status === 'moving');
-  const status = useStatus(!hasList, visit);
-  const { explanation, userTexts = [] } = status;
-  const isBox = form === 'box';
+  const { form, actions, hasActions = false, hasToast = false, hasUndo = false, hasList = false } = props;
   const [box, setBox] = useState<HTMLElement | null>(null);
   const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
-  // The small line repeats a large line that does not fit its box.
-  const repeated =
-    useOverflowCount(isBox ? null : largeLine, status.statement, 1) > 0 ? status.statement + diagnoses.sentenceSeparator : '';
-  const drawn = useDrawn();
-  useEffect(() => run.setHeadlineWording((each) => wordLines(messages, drawn, each)), [run, messages, drawn]);
-  const mode = useStageTool((tool) => tool.mode);
-  const notes = useArrangement((shown) => shown.notes);
-  const isInLesson = useActivity(({ type }) => type === 'lesson');
-  const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);
-  const atLive = useRunState((state) => state.atLive);
+  const status = useStatus(!hasList, usePhaseVisit());
+  const { explanation } = status;
+  const row = usePhaseRow((each) => each);
   const pending = usePendingActions();
-  // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
-  const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.view === 'store'));
-  const hasInspector = useHasInspector();
-  const showsToast = useToasts(({ current }) => hasToast && isToastDrawn(current, hasUndo));
-  const isWhyInline = isBox || form === 'column';
-  const isSmall = form === 'compact' || form === 'brief';
+  const mode = useStageTool((tool) => tool.mode);
+  const atLive = useRunState((state) => state.atLive);
 
-  const isShown = sentences === 'shown' || sentences === 'statement';
-  const hasCaption = isShown && explanation !== undefined && !isInLesson && notes.length > 0;
-  const hasLines = sentences !== 'none' && status.statement !== '' && !hasCaption;
-  const showsStatus = hasLines && isShown;
-  const showsReason = hasLines && sentences === 'shown';
-  useHeadlineAnnouncement(status, showsStatus, showsReason);
-  useAnnouncement(mode !== 'none' && chrome.modes[mode]);
-  const result =
-    showsReason && mode === 'none' && explanation?.activity?.type === 'result' ? explanation.activity.result : undefined;
-  const pendingText = hasActions && atLive && !(isSmall && mode !== 'none') && pending;
-  // A small headline has room for one of a tool's hint, the pending actions and the reason.
-  const hasReason = showsReason && !(isSmall && pendingText) && form !== 'brief';
-  const toolHints = isSmall ? chrome.modesByTouch : chrome.modes;
-  const statusReason = hasReason ? repeated + status.reason : '';
-  const wantedReason = mode === 'none' ? statusReason : toolHints[mode];
-  const wantsRow = row !== undefined && showsReason && mode === 'none' && !(form === 'brief' && showsToast);
+  const situation = useSituation(props, status, {
+    largeLine,
+    rowStatus: row?.status,
+    hasPendingActions: hasActions && atLive && pending !== undefined,
+  });
+  const wanted = wantedParts(situation);
+  const measured = JSON.stringify([status.statement, wanted.smallLine, wanted.typeStepsForRow, pending?.text, atLive]);
+  const parts = fitParts(situation, wanted, useOverflowCount(box, measured, wanted.typeStepsForRow + TYPE_STEPS));
+  useHeadlineAnnouncement(status, wanted.says);
+  useToolAnnouncement();
+  useReadingTime();
 
-  // A box that is too full takes smaller type, step by step. If the row still does not fit, one of the three lines is left out, and
-  // the steps start again. The large line does not shrink for a row that has stopped.
-  const isRowActive = visit !== undefined || row?.status === 'moving' || row?.status === 'waiting';
-  const stepsWithRow = wantsRow ? (isRowActive ? TYPE_STEPS : 1) : 0;
-  const content = JSON.stringify([status.statement, wantedReason, pendingText, atLive, stepsWithRow]);
-  const overflowCount = useOverflowCount(box, content, stepsWithRow + TYPE_STEPS);
-  const hasRoomForAll = isWhyInline && overflowCount <= stepsWithRow;
-  const hidesStatement = wantsRow && visit !== undefined && !hasRoomForAll && (isBox || form === 'compact');
-  const hasRoomForBoth = hasRoomForAll || hidesStatement;
-  const isLineFree = wantedReason === '' && !pendingText && form !== 'brief';
-  const hasRow = wantsRow && (hasRoomForBoth || isMoving || isLineFree);
-  const reason = hasRow && !hasRoomForBoth ? '' : wantedReason;
-  // A small headline has room for one of the row, the links and, if it is brief, the toast.
-  const hasLinks = (hasRoomForBoth || !(isSmall && hasRow)) && !(form === 'brief' && showsToast);
-
-  // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
-  const leadership = JSON.stringify(explanation?.leaderStatus);
-  const firstLeadership = useRef<string>(undefined);
-  firstLeadership.current ??= leadership;
-  // The questions behind Why? come and go with the phases, and on a phone the toast takes its place above the row.
-  const hasWhy = showsStatus && form !== 'brief' && !(hasRow && (showsToast || (isMoving && reason === '')));
-  const why = hasWhy && hasInspector && drawn.panels && explanation && <WhyButton explanation={explanation} />;
-
+  const { wraps } = FORMS[form];
+  const why = parts.hasWhy && explanation && <WhyButton explanation={explanation} />;
+  const activity = wanted.says === 'both' && mode === 'none' ? explanation?.activity : undefined;
   return (
     <header
-      ref={isBox ? setBox : undefined}
-      data-overflows={overflowCount > stepsWithRow ? overflowCount - stepsWithRow : overflowCount}
-      data-hides-statement={hidesStatement || undefined}
-      data-has-row={hasRow || undefined}
-      data-has-toast={showsToast || undefined}
+      ref={form === 'box' ? setBox : undefined}
       className={styles.headline}
       data-region="statement"
       data-form={form}
-      data-content={hasCaption ? 'caption' : hasLines ? 'lines' : 'none'}
+      data-content={wanted.content}
+      data-overflows={parts.typeStep}
+      data-hides-statement={parts.hidesStatement || undefined}
+      data-has-row={parts.hasRow || undefined}
+      data-has-toast={situation.hasToast || undefined}
       data-has-actions={Boolean(actions) || undefined}
-      data-has-reason={reason !== '' || Boolean(pendingText) || undefined}
-      data-headline={explanation?.leaderStatus.type ?? 'starting'}
-      data-activity={explanation?.activity?.type}
-      data-why={explanation?.why.type}
+      data-has-reason={parts.smallLine !== '' || wanted.hasPendingActions || undefined}
+      {...factAttributes(status)}
     >
       <div className={styles.firstLine}>
-        {/* Without a caption it draws nothing, but has loaded when the playhead reaches one. */}
-        {hasAnnotations && !isInLesson && <LazyAnnotations marks={hasCaption ? notes : []} statement={status.statement} />}
-        {showsStatus && (
-          // The heading keeps its element, because a screen reader caches the page's headings.
-          <h2 ref={setLargeLine} className={styles.statement}>
-            <m.span
-              key={leadership}
-              initial={
-                leadership === firstLeadership.current || explanation === undefined || run.state().isScrubbing ? false : FADE_FROM
-              }
-              animate={{ opacity: 1 }}
-              transition={{ duration: 0.18, ease: 'easeOut' }}
-            >
-              <Sentence text={status.statement} userTexts={userTexts} />
-            </m.span>
-          </h2>
-        )}
-        {!isWhyInline && why}
+        <Caption isShown={wanted.content === 'caption'} statement={status.statement} />
+        {parts.hasStatement && <LargeLine ref={setLargeLine} status={status} />}
+        {!wraps && why}
       </div>
       <div className={styles.secondLine}>
-        {reason !== '' && (
-          <p
-            style={{ '--letters': estimateTextWidth(reason) } as CSSProperties} // the type omits custom properties
-            className={styles.reason}
-            data-mode={mode}
-            data-step-caption={(mode === 'none' && status.isStepCaption) || undefined}
-          >
-            {mode === 'none' ? (
-              <Sentence text={reason} userTexts={userTexts} />
-            ) : (
-              <span>
-                <Words>{reason}</Words>
-              </span>
-            )}
-          </p>
-        )}
+        {parts.smallLine !== '' && <SmallLine text={parts.smallLine} status={status} mode={mode} />}
         <div className={styles.links}>
-          {isWhyInline && why}
-          {pendingText && <PendingActions {...pendingText} />}
-          {hasLinks && result !== undefined && STORE_REQUEST.test(result.request) && hasInspector && !isStoreShown && (
-            <ShowInStoreButton call={result.call} />
-          )}
-          {hasLinks && hasActions && !atLive && drawn.timeline && <BranchButton />}
+          {wraps && why}
+          {wanted.hasPendingActions && pending && <PendingActions {...pending} />}
+          {parts.hasLinks && activity?.type === 'result' && <ShowInStoreButton result={activity.result} />}
+          {parts.hasLinks && hasActions && <BranchButton />}
           {hasToast && <Toasts className={styles.toast} hasUndo={hasUndo} />}
         </div>
       </div>
-      {hasRow && <PhaseRow className={styles.phases} row={row} />}
+      {parts.hasRow && row && <PhaseRow className={styles.phases} row={row} />}
       {/* With a new element, the buttons of a cluster that has started are no layout shift. */}
       {actions && (
         <div key={String(explanation === undefined)} className={styles.actions}>
@@ -208,14 +118,67 @@ export function Headline(props: HeadlineProps) {
   );
 }
 
-/** A short term in parentheses is kept on one line. */
-const PARENTHESIS = /(（[^（）]{1,10}）)/;
+interface KnownParts {
+  readonly largeLine: HTMLElement | null;
+  readonly rowStatus: PhaseRowData['status'] | undefined;
+  readonly hasPendingActions: boolean;
+}
 
-function Sentence({ text, userTexts }: { readonly text: string; readonly userTexts: readonly string[] }) {
-  return text.split(PARENTHESIS).map((part, i) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
-    <span key={i} className={i % 2 === 1 ? styles.unbroken : undefined}>
-      <GlossaryText userTexts={userTexts.flatMap((own) => own.split(PARENTHESIS))}>{part}</GlossaryText>
-    </span>
-  ));
+function useSituation(
+  { form, sentences, hasToast = false, hasUndo = false }: HeadlineProps,
+  { explanation, statement, reason }: HeadlineStatus,
+  { largeLine, rowStatus, hasPendingActions }: KnownParts,
+): HeadlineSituation {
+  const { chrome, diagnoses } = useMessages();
+  const isVisited = usePhaseVisit() !== undefined;
+  const row = useRunState(({ playing }) => rowStatus && rowStateOf(rowStatus, isVisited, playing));
+  const mode = useStageTool((tool) => tool.mode);
+  const hasNotes = useArrangement(({ notes }) => notes.length > 0);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const isToastShown = useToasts(({ current }) => hasToast && isToastDrawn(current, hasUndo));
+  // The small line repeats a large line that does not fit its box.
+  const isCut = useOverflowCount(form === 'box' ? null : largeLine, statement, 1) > 0;
+  const toolHints = FORMS[form].isSmall ? chrome.modesByTouch : chrome.modes;
+  return {
+    form,
+    sentences,
+    statement,
+    reason: isCut ? statement + diagnoses.sentenceSeparator + reason : reason,
+    hasNote: hasNotes && !isInLesson && explanation !== undefined,
+    toolHint: mode === 'none' ? '' : toolHints[mode],
+    hasPendingActions,
+    hasToast: isToastShown,
+    row,
+  };
+}
+
+/** Names the types of the facts that the lines state. */
+function factAttributes({ explanation }: HeadlineStatus): Record<`data-${string}`, string | undefined> {
+  return {
+    'data-headline': explanation?.leaderStatus.type ?? 'starting',
+    'data-activity': explanation?.activity?.type,
+    'data-why': explanation?.why.type,
+  };
+}
+
+/** Without a caption it draws nothing, but has loaded when the playhead reaches one. */
+function Caption({ isShown, statement }: { readonly isShown: boolean; readonly statement: string }) {
+  const notes = useArrangement((shown) => shown.notes);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);
+  return hasAnnotations && !isInLesson && <LazyAnnotations marks={isShown ? notes : []} statement={statement} />;
+}
+
+function useToolAnnouncement(): void {
+  const { chrome } = useMessages();
+  const mode = useStageTool((tool) => tool.mode);
+  useAnnouncement(mode !== 'none' && chrome.modes[mode]);
+}
+
+/** Tells the run how the lines are worded, so that playback leaves time to read them. */
+function useReadingTime(): void {
+  const messages = useMessages();
+  const run = useRun();
+  const drawn = useDrawn();
+  useEffect(() => run.setHeadlineWording((each) => wordLines(messages, drawn, each)), [run, messages, drawn]);
 }

@@ -2,11 +2,13 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
-import { describeAction, type Explanation, headlineQuestion, isDrawnAtOnce } from '../../../view/index.ts';
+import { type CommandResult, describeAction, type Explanation, headlineQuestion, isDrawnAtOnce } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import { showCallInStore } from '../../core/storeNavigation.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 
 /** Opens the inspector on the question about the large line, if that has one. */
@@ -15,7 +17,10 @@ export function WhyButton({ explanation }: { readonly explanation: Explanation }
   const messages = useMessages().panels;
   const run = useRun();
   const subject = useFrame((frame) => headlineQuestion(frame, explanation, run.journal()), deepEqual);
-  if (!useDisclosure().explanations || subject === undefined) return undefined;
+  const { explanations } = useDisclosure();
+  const hasInspector = useHasInspector();
+  const { panels } = useDrawn();
+  if (!explanations || !hasInspector || !panels || subject === undefined) return undefined;
   // During playback, the headline is that of the last published frame.
   const ask = () => app.inspect({ type: 'question', subject, askedAt: run.timedFrame().time });
   return (
@@ -25,11 +30,19 @@ export function WhyButton({ explanation }: { readonly explanation: Explanation }
   );
 }
 
-export function ShowInStoreButton({ call }: { readonly call: number }) {
+/** The requests that the Store draws. */
+const STORE_REQUEST = /^(?:put|range|deleteRange|txn|compaction|lease|watch)/;
+
+export function ShowInStoreButton({ result: { call, request } }: { readonly result: CommandResult }) {
   const app = useApp();
+  const { workbench } = useMessages();
+  const hasInspector = useHasInspector();
+  // On a phone, the Store's tab has no headline. They are together only where the Store takes the place of the stage.
+  const isStoreShown = useArrangement((shown) => (shown.isPhone ? shown.inlineView === 'store' : shown.view === 'store'));
+  if (!STORE_REQUEST.test(request) || !hasInspector || isStoreShown) return undefined;
   return (
     <button type="button" className={styles.link} data-action="showInStore" onClick={() => showCallInStore(app, call)}>
-      {useMessages().workbench.showInStore}
+      {workbench.showInStore}
     </button>
   );
 }
@@ -38,6 +51,9 @@ export function ShowInStoreButton({ call }: { readonly call: number }) {
 export function BranchButton() {
   const messages = useMessages().persistence;
   const { branches } = useApp();
+  const atLive = useRunState((state) => state.atLive);
+  const { timeline } = useDrawn();
+  if (atLive || !timeline) return undefined;
   const startBranch = async () => (await branches.getState().loadManager())?.startBranch();
   return (
     <button

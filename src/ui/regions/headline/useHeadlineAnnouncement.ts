@@ -4,20 +4,20 @@ import { announce, announceHeadline } from '../../core/announcer/announcer.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { usePageState, useRun } from '../../core/hooks.ts';
+import type { WantedParts } from './headlineParts.ts';
 import type { HeadlineStatus } from './useStatus.ts';
 
-/** @param showsStatus whether the large line is drawn, and `showsReason` the small one */
-export function useHeadlineAnnouncement(status: HeadlineStatus, showsStatus: boolean, showsReason: boolean): void {
+export function useHeadlineAnnouncement(status: HeadlineStatus, says: WantedParts['says']): void {
   const { headline } = useMessages();
   const run = useRun();
   const { status: revealsStatus } = useDisclosure();
   // A lesson's stop is announced by its own text, which the headlines on the way there would delay.
   const isNarrated = usePageState(({ lessonView }) => lessonView?.phase === 'stop' || lessonView?.phase === 'playing');
   const { leaderStatus, activity } = status.explanation ?? {};
-  const isAudible = showsStatus && leaderStatus !== undefined && !isNarrated;
+  const isAudible = says !== 'nothing' && leaderStatus !== undefined && !isNarrated;
 
   const statement = isAudible ? status.statement : '';
-  const reason = isAudible && showsReason ? status.reason : '';
+  const reason = isAudible && says === 'both' ? status.reason : '';
   useEffect(() => {
     announceHeadline(statement, reason);
     return () => announceHeadline('', '');
