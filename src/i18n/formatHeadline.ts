@@ -2,7 +2,7 @@
  * Puts the headline and the list of changes into words. Results and faults have the wording that they have elsewhere on the page.
  */
 
-import type { ChangeRow, ClusterActivity, Explanation, Now, Rationale } from '../view/index.ts';
+import type { ChangeRow, ClusterActivity, CommandResult, Explanation, Now, Rationale } from '../view/index.ts';
 import type { ActivityStyle } from './en/headline.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction, formatActionRow, simplifyAction } from './formatAction.ts';
@@ -27,6 +27,12 @@ export function formatHeadline(messages: Messages, explanation: Explanation, isS
     statement: activity ? formatActivity(messages, activity, { owner, isSimple }) : messages.headline.leaderStatus(leaderStatus),
     reason: join(messages, formatDuration(messages, activity), formatReason(messages, why, isSimple)),
   };
+}
+
+/** The lines of a result that the story does not speak of. */
+export function formatResultLines(messages: Messages, result: CommandResult): HeadlineTexts {
+  const [, statement, reason] = messages.results.describe(result, resultNames(messages));
+  return { statement, reason: reason || '' };
 }
 
 /** The result is always one sentence. */

@@ -1,34 +1,92 @@
-/** The caption of a step: one sentence of the shared explanations. */
-import type { PlaybackStep, StepSubject } from '../view/index.ts';
+/** Puts a step into the headline's two lines. */
+import { deepEqual, memberName } from '../base/index.ts';
+import { brokenUse, type PlaybackStep, type StepDecision, type StepSubject, type StepUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
+import { termsFor } from './en/simpleTerms.ts';
+import type { Members, StepLines, StepWording } from './en/stepWording.ts';
+import { formatAction, simplifyAction } from './formatAction.ts';
+import type { HeadlineTexts } from './formatHeadline.ts';
 import { explainUse } from './formatRule.ts';
 import { formatWhy } from './formatWhy.ts';
 
-/**
- * A step that repeats the one before, such as another timeout of an isolated member, begins with its time.
- *
- * @param clock formats a virtual time, ending with its milliseconds
- * @param resultOf the sentence of a call's result, if it has one
- */
-export function formatStep(
-  messages: Messages,
-  step: PlaybackStep,
-  clock: (time: number) => string,
-  resultOf?: (call: number) => string | undefined,
-): string {
-  const texts = messages.why;
-  const { name, summary } = formatWhy(messages, clock);
-  function sentenceOf(subject: StepSubject): string {
-    if (subject.type === 'event') return resultOf?.(subject.endedCall ?? 0) ?? summary(subject.reason);
-    const { members, use, received } = subject;
-    const { full } = explainUse(messages, members, use, name);
-    // A sentence that names the sender already says what has arrived.
-    if (received === undefined || full.includes(name(received.from))) return full;
-    return texts.onMessage(name(received.from), received.message, full);
-  }
-  const { at, subject, previous } = step;
-  const sentence = sentenceOf(subject);
-  if (previous === undefined || sentenceOf(previous.subject) !== sentence) return sentence;
+/** The large line names at most this many members. */
+const MAX_NAMES = 4;
+
+export interface StepStyle {
+  /** Formats a virtual time, ending with its milliseconds. */
+  clock(time: number): string;
+  /** The lines for a call's result, if it has one. */
+  resultOf?(call: number): HeadlineTexts | undefined;
+  /** The state that a fault has led to. It is the small line of that fault's step. */
+  readonly consequence?: string | undefined;
+  /** Use only the terms of Raft that the introduction teaches. */
+  readonly isSimple?: boolean;
+  /** Do not say whether a decision was right. */
+  readonly isNeutral?: boolean;
+}
+
+/** A step that repeats the one before, such as another timeout of an isolated member, has its time in the small line. */
+export function formatStep(messages: Messages, { at, subject, previous }: PlaybackStep, style: StepStyle): HeadlineTexts {
+  const [statement, reason = ''] = linesOf(messages, subject, style);
+  if (previous === undefined || linesOf(messages, previous.subject, style)[0] !== statement) return { statement, reason };
+  const { clock } = style;
   const microseconds = clock(at) === clock(previous.at) ? `${at % 1_000}`.padStart(3, '0') : '';
-  return texts.asOf(clock(at) + microseconds, sentence);
+  return { statement, reason: messages.why.asOf(clock(at) + microseconds, reason || statement) };
+}
+
+function linesOf(messages: Messages, subject: StepSubject, style: StepStyle): StepLines {
+  return subject.type === 'decision' ? decisionLines(messages, subject.alike, style) : eventLines(messages, subject, style);
+}
+
+function decisionLines(messages: Messages, alike: readonly [StepDecision, ...StepDecision[]], style: StepStyle): StepLines {
+  const { steps } = messages;
+  const [decision] = alike;
+  const { use, member } = decision;
+  const same = alike.filter((other) => deepEqual(other.use, use));
+  const wording: StepWording = {
+    decision,
+    all: alike.length > MAX_NAMES ? { names: steps.manyMembers(alike.length), isPlural: true } : membersOf(messages, alike),
+    same: membersOf(messages, same),
+    from: memberName(decision.from),
+    words: termsFor(style.isSimple === true),
+  };
+  // Each rule's function takes that rule's use, which the type checker cannot correlate.
+  const lines = steps.uses[use.rule] as (use: StepUse, wording: StepWording) => StepLines;
+  const act = steps.acts[use.rule] as ((use: StepUse, wording: StepWording) => string) | undefined;
+  const [large, small] = lines(use, wording);
+  const broken = style.isNeutral ? undefined : brokenUse(decision);
+  // The usual reason would be false for a wrong decision, and its absence would give that decision away.
+  if (broken !== undefined || (style.isNeutral && act !== undefined))
+    return [act?.(use, wording) ?? large, explainUse(messages, member, broken ?? use).full];
+  return [large, small ?? (style.isSimple ? '' : explainUse(messages, member, use).full)];
+}
+
+function membersOf({ rules }: Messages, decisions: readonly StepDecision[]): Members {
+  return { names: rules.members(decisions.map(({ member }) => memberName(member))), isPlural: decisions.length > 1 };
+}
+
+function eventLines(messages: Messages, subject: StepSubject & { readonly type: 'event' }, style: StepStyle): StepLines {
+  const { steps, headline } = messages;
+  const { reason, endedCall } = subject;
+  const result = endedCall === undefined ? undefined : style.resultOf?.(endedCall);
+  if (result !== undefined) return [result.statement, result.reason];
+  const client = messages.clientName(subject.client, 'start');
+  const why = formatWhy(messages, style.clock);
+  switch (reason.type) {
+    case 'action':
+      if (reason.action.is === 'call') return [steps.call(client, reason.action.text)];
+      return [
+        headline.sentence(formatAction(messages, simplifyAction(reason.action, style.isSimple)).done),
+        style.consequence ?? '',
+      ];
+    case 'boot':
+      return steps.boot(memberName(reason.member), reason.term, reason.lastIndex);
+    case 'watchEvent':
+      return [steps.watchEvent(client, reason.key, reason.isDelete), why.detail(reason)];
+    case 'response':
+      return [steps.response(client, memberName(reason.member))];
+    default:
+      if (reason.type === 'stop' && reason.how === 'crash') return steps.crash(memberName(reason.member));
+      return [why.summary(reason), why.detail(reason)];
+  }
 }

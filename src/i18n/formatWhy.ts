@@ -18,6 +18,8 @@ export interface WhyTexts {
   whyNot(winner: number, term: number): string;
   /** One sentence, for a step of a chain. */
   summary(reason: Reason): string;
+  /** The sentence that follows the summary; '' if there is none. */
+  detail(reason: Reason): string;
   /** One or two sentences. */
   explanation(statement: WhyStatement): string;
   /** The two sentences of one statement, or the first sentence of each of two. */
@@ -60,6 +62,7 @@ export function formatWhy(messages: Messages, clock: (time: number) => string): 
     question: (question) => texts.question(question, wording),
     whyNot: (winner, term) => texts.whyNot(name(winner), term),
     summary: (reason) => sentencesOf(reason)[0],
+    detail: (reason) => sentencesOf(reason)[1] ?? '',
     explanation: ({ reason, asOf }) => dated(sentencesOf(reason), asOf),
     answer(summary) {
       const sentences = summary.flatMap(({ reason }) => sentencesOf(reason).slice(0, summary.length === 1 ? 2 : 1));

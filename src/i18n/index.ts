@@ -15,7 +15,14 @@ export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
 export * from './formatGrades.ts';
-export { formatChangeRow, formatHeadline, formatNow, formatReason } from './formatHeadline.ts';
+export {
+  formatChangeRow,
+  formatHeadline,
+  formatNow,
+  formatReason,
+  formatResultLines,
+  type HeadlineTexts,
+} from './formatHeadline.ts';
 export { formatHint, formatRichHint } from './formatHint.ts';
 export { formatNetwork, formatNetworkEffect, nameLinks } from './formatNetwork.ts';
 export { explainPick } from './formatPick.ts';

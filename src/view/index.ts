@@ -131,7 +131,7 @@ export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';
 export { areTogether, type Groups, type NetworkShape, networkOf, networkShape } from './frame/networkShape.ts';
 export type { NetworkEffect } from './frame/networkTypes.ts';
-export { hasQuorum, type QuorumTally } from './frame/quorum.ts';
+export { hasQuorum, type QuorumTally, tallyOf } from './frame/quorum.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { stopLabelOf } from './frame/stopLabel.ts';
 export { tablesOn } from './frame/tablesAt.ts';
@@ -153,7 +153,6 @@ export {
   followedRange,
   headlineIndexes,
   importantIndexes,
-  latestRepair,
   markedLeader,
   needsRepair,
   relevantRange,
@@ -162,7 +161,7 @@ export {
 export { claimsOf } from './pageClaims.ts';
 export type { PhaseRowData, RowPhase } from './phases/phaseRow.ts';
 export { type PhaseTimes, phaseTimesOf } from './phases/phaseTimes.ts';
-export { explainVisit, type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
+export { type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {
   DB_FILE,
   DEFAULT_INITIAL_CLUSTER,
@@ -219,7 +218,24 @@ export {
 export { autoSpeedOf, earliestDeadline, speedModeOf, type Waits } from './speed/speedMode.ts';
 export { stepLimitOf } from './speed/stepLimit.ts';
 export * from './stageSelectors.ts';
-export { nextStep, type PlaybackStep, previousStep, type StepSubject } from './steps/findStep.ts';
+export { nextStep, previousStep } from './steps/findStep.ts';
+export { type PhaseTarget, phaseStep, phaseTargetOf } from './steps/phaseStep.ts';
+export type { PlaybackStep, StepDecision, StepSubject } from './steps/step.ts';
+export {
+  type CountMark,
+  countedEntry,
+  countOf,
+  followersUnderRepair,
+  type MarkedCell,
+  markAt,
+  type NextIndexMark,
+  NO_STEP_MARKS,
+  type StepMarks,
+  stepMarksOf,
+  withoutVerdicts,
+} from './steps/stepMarks.ts';
+export { stepQuestion } from './steps/stepQuestion.ts';
+export type { StepRule, StepUse } from './steps/stepUse.ts';
 export * from './store/index.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
 export {

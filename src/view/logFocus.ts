@@ -148,7 +148,7 @@ export function markedLeader(frame: Frame, selected: number): MemberFrame | unde
 }
 
 /** Ordinal of the follower whose repair has the latest step; 0 = none is under repair. */
-export function latestRepair({ progress }: MemberFrame): number {
+function latestRepair({ progress }: MemberFrame): number {
   const times = progress.map((peer) => peer?.repair?.at ?? -1);
   return times.some((at) => at >= 0) ? times.indexOf(Math.max(...times)) + 1 : 0;
 }

@@ -25,6 +25,7 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
   const place = await boxOf(phase(page, 'Committed'));
 
   await phase(page, 'Replicate').click();
+  await expect(headline).toHaveAttribute('data-step', 'appendNew');
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(1);
   await test.step('done, current and coming steps differ in shape', async () => {
     const shapes = await row.locator('[data-phase]').evaluateAll((steps) =>
@@ -43,7 +44,7 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(phase(page, 'Committed')).toHaveAttribute('aria-current', 'step');
-  await expect(headline).toHaveAttribute('data-why', 'onMajority');
+  await expect(headline).toHaveAttribute('data-step', 'leaderCommit');
   await expect(page.locator('[data-tally="3"] [data-filled="true"]')).toHaveCount(3);
   expect([await boxOf(phase(page, 'Committed')), await boxOf(stage)]).toEqual([place, stageBox]);
   // Whether Back to live fits into the row depends on the font.
@@ -53,11 +54,12 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
 
   await test.step('on a phone, the row takes the place of one line', async () => {
     await phase(page, 'Replicate').click();
+    await expect(headline).toHaveAttribute('data-step', 'appendNew');
     await page.setViewportSize({ width: 390, height: 664 });
     await page.getByRole('button', { name: 'Done' }).click();
-    await expect(headline.getByRole('heading')).toHaveCount(0);
+    await expect(headline.locator('p[data-mode]')).toHaveCount(0);
     await phase(page, 'Committed').click();
-    await expect(headline.locator('p[data-mode]')).toContainText('is committed');
+    await expect(headline.getByRole('heading')).toContainText('commits entry');
     await inPage(page, (run) => {
       run.setSpeed(1e-9);
       run.play();
@@ -74,13 +76,13 @@ test('a click or a key on a phase pauses there, also ahead of the playhead', asy
   await test.step('the election on the other side of a partition', async () => {
     await actionButton(page, 'split').click();
     await advanceBy(page, 4 * SECOND);
-    for (const [name, why] of [
-      ['Timeout', 'timedOut'],
-      ['Pre-vote', 'preVote'],
-      ['Leader', 'wonVotes'],
+    for (const [name, rule] of [
+      ['Timeout', 'followerTimeout'],
+      ['Pre-vote', 'voteUpToDate'],
+      ['Leader', 'winElection'],
     ] as const) {
       await phase(page, name).click();
-      await expect(headline).toHaveAttribute('data-why', why);
+      await expect(headline).toHaveAttribute('data-step', rule);
       await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
     }
   });

@@ -27,9 +27,9 @@ test('steps go forward to decisions and rows, and back; a paused page paints not
   const decided = await inPage(page, (run) => run.playhead());
   await expect(clock).not.toHaveText(pausedAt);
 
-  const caption = page.locator('[data-step-caption]');
-  await test.step('the line under the headline says what the step did, and is announced', async () => {
-    await expect(caption).toHaveText(/^On n1’s forwarded proposal, n4, .* as entry 15\.$/);
+  const caption = page.locator('[data-step] h2');
+  await test.step('the large line says what the step does, and is announced', async () => {
+    await expect(caption).toHaveText('Leader n4 appends the request as entry 15.');
     await expect.poll(() => lastAnnouncement(page)).toContain(await caption.innerText());
   });
 

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { prefixEnd } from '../../src/base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
 import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';
-import { ENGLISH, formatStep } from '../../src/i18n/index.ts';
+import { ENGLISH, formatResultLines, formatStep } from '../../src/i18n/index.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import {
   type Action,
@@ -17,7 +17,7 @@ import {
   SECOND,
   withSwitches,
 } from '../../src/sim/index.ts';
-import { describeCallState, describeResult } from '../../src/ui/core/format/describeCall.ts';
+import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
 import { linksAcross } from '../../src/ui/core/run/linkLists.ts';
 import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
 import {
@@ -108,8 +108,9 @@ it('captions the last step of a txn with the branch that ran', () => {
   replayHistory(history, journal, end);
   const frame = open(scenario, journal, end).frame();
   const step = nextStep(eventLogOf(history), (resultOf(frame, 1)?.at ?? 0) - 1, end);
-  const caption = step && formatStep(ENGLISH, step, String, (call) => describeResult(frame, call, ENGLISH)?.full);
-  expect(caption).toBe('version("a") = "1" was false, so the failure branch ran. At revision 1.');
+  const result = resultOf(frame, 1);
+  const lines = step && formatStep(ENGLISH, step, { clock: String, resultOf: () => result && formatResultLines(ENGLISH, result) });
+  expect(lines).toEqual({ statement: 'version("a") = "1" was false, so the failure branch ran.', reason: 'At revision 1.' });
 });
 
 it('keeps a text that was given to a call', () => {

@@ -44,7 +44,7 @@ const SELECTORS: Record<string, (frame: Frame) => unknown> = {
       memberView(frame, member, { key: 'x', miniColumns: { count: 4, pitch: 25, width: 100 }, shaded: false, roleText: String }),
     ),
     frame.islands.map((island) => islandAbility(frame, island)),
-    pageSentences(frame, ['call', 'refusal', 'repair']),
+    pageSentences(frame, ['call', 'refusal']),
   ],
   model: (frame) => [
     frame.members.map((member) => canServe(modelOf(frame), member, 'write')),

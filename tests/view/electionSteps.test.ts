@@ -31,11 +31,11 @@ function stepsAfterCrash(members: number, preVote: boolean, seed: number): Playb
   return steps;
 }
 
-const isWon = ({ subject }: PlaybackStep) => subject.type === 'decision' && subject.use.rule === 'winElection' && subject.use.isWon;
-const isTimeout = ({ decisions }: PlaybackStep) => decisions.some(({ uses }) => uses[0]?.rule.endsWith('Timeout'));
+const isWon = ({ subject }: PlaybackStep) => subject.type === 'decision' && subject.alike[0].use.rule === 'winElection';
+const isTimeout = ({ decided }: PlaybackStep) => decided.some(({ use }) => use.rule.endsWith('Timeout'));
 
 it.each([3, 5, 7].flatMap((members) => [true, false].map((preVote) => ({ members, preVote }))))(
-  'at most ten steps reach the new leader of $members members, with PreVote $preVote',
+  'at most eight steps reach the new leader of $members members, with PreVote $preVote',
   ({ members, preVote }) => {
     const elections = SEEDS.map((seed) => stepsAfterCrash(members, preVote, seed));
     // In an ordinary election only one timer expires.
@@ -43,7 +43,7 @@ it.each([3, 5, 7].flatMap((members) => [true, false].map((preVote) => ({ members
     expect(ordinary.length).toBeGreaterThan(SEEDS.length / 3);
     for (const steps of ordinary) {
       expect(steps.some(isWon)).toBe(true);
-      expect(steps.length).toBeLessThanOrEqual(10);
+      expect(steps.length).toBeLessThanOrEqual(8);
     }
   },
 );

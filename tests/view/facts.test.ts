@@ -20,7 +20,7 @@ const COVERING_SEEDS = [4, 7, 8, 21, 31, 37, 49, 79, 92];
 /** The headline, the list of changes, Now, and the hints. */
 function proseOf(frame: Frame, messages: Messages): readonly string[] {
   return [
-    ...pageSentences(frame, ['statement', 'repair', 'refusal', 'hint'], messages).map(([, sentence]) => sentence),
+    ...pageSentences(frame, ['statement', 'refusal', 'hint'], messages).map(([, sentence]) => sentence),
     ...changeRowsOf(frame).rows.map((row) => formatChangeRow(messages, row)),
     ...formatNow(messages, nowOf(frame)),
   ];

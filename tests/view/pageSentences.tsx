@@ -1,6 +1,6 @@
 /**
  * Collects every sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
- * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
+ * with its islands, member labels and menus, call labels, vote refusals, log cells and console hints.
  */
 
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -10,7 +10,6 @@ import { ENGLISH, formatHint, type Messages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
-import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
 import { quorumMessagesFor } from '../../src/ui/regions/quorum/unsafeMessages.ts';
@@ -39,13 +38,6 @@ const app = { selection: createStore(() => ({})), settings: createSettings(undef
 /** The regions that show sentences. */
 const PLACES = {
   statement: (frame: Frame, messages: Messages) => sentencesOf(headlineText(explain(frame), messages)),
-  repair: (frame: Frame, messages: Messages) =>
-    frame.members.flatMap(({ ordinal, name, progress }) =>
-      progress.flatMap((peer, at) => {
-        const wording = peer?.repair && describeRepair(messages.progress, frame, ordinal, at + 1);
-        return wording === undefined ? [] : `At ${name}: ${wording}`;
-      }),
-    ),
   needed(frame: Frame, messages: Messages) {
     const fact = quorumStatusOf(frame);
     const quorum = quorumMessagesFor(messages, frame.unsafe, true);

@@ -1,14 +1,13 @@
 /** The log's progress markers: whose they are, the range that shows them, and Figure 7's repair step by step. */
 import { expect, it } from 'vitest';
-import { ENGLISH } from '../../src/i18n/index.ts';
 import { loadScene } from '../../src/lessons/index.ts';
 import { advanceInline, createInlineRun, packRows } from '../../src/sim/index.ts';
-import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import {
   createFrameBuilder,
   createRecording,
   followedKey,
   followedRange,
+  followersUnderRepair,
   markedLeader,
   type PeerProgress,
   project,
@@ -18,38 +17,25 @@ import {
 } from '../../src/view/index.ts';
 import { frameOf, memberOf } from './buildFrame.ts';
 
-it('Step stops at every rejection and retry of Figure 7, and the caption compares etcd with the paper', {
+it('Figure 7’s followers have a nextIndex from their rejection until their logs match', {
   tags: ['long'],
 }, async () => {
   const { scenario } = await loadScene('figure7');
   const run = createInlineRun(scenario);
   const recording = createRecording(7);
   const frameBuilder = createFrameBuilder(recording);
-  const captions = new Set<string | undefined>();
+  const marked = new Set<string>();
   let { frame } = frameBuilder;
   for (let step = 0; step < 100; step++) {
     const { stop, until } = stepLimitOf(frame);
     const released = advanceInline(run, Math.min(until + 1, run.kernel.now + 10_000_000), stop);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
     frame = project(frameBuilder, run.kernel.now - 1);
-    captions.add(describeRepair(ENGLISH.progress, frame, 1, 0));
+    for (const { member, index } of followersUnderRepair(frame)) marked.add(`n${member} ${index}`);
     expect(followedKey(frame)).toBeUndefined();
   }
-  const captionsFor = (name: string) => [...captions].filter((caption) => caption?.includes(name));
-  expect(captionsFor('n2').slice(0, 2)).toEqual([
-    'n2 rejected prevLogIndex 10: it has no such entry. Its hint is its last entry that could match: index 9, term 6.',
-    'n1 lowers n2’s nextIndex from 11 to 10 and retries. Here the hint saves nothing: Figure 2 also decrements it by one.',
-  ]);
-  expect(captionsFor('n3')[1]).toBe(
-    'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps to just after the hint’s index, 4. Figure 2 would decrement it to 10.',
-  );
-  expect(captionsFor('n6')[1]).toContain('from 11 to 6: etcd jumps over all entries newer than the hint’s term, 4.');
-  expect(captionsFor('n7')).toEqual([
-    'n7 rejected prevLogIndex 10: it has term 3 there, n1 has 6. Its hint is its last entry that could match: index 10, term 3.',
-    'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps over all entries newer than the hint’s term, 3. Figure 2 would decrement it to 10.',
-    'n7 accepted after 1 retry: its matchIndex is now 11. Decrementing by one would have taken 7.',
-  ]);
-  expect([...captionsFor('n4'), ...captionsFor('n5')]).toEqual([]);
+  expect([...marked].sort()).toEqual(['n2 10', 'n2 11', 'n3 11', 'n3 5', 'n6 11', 'n6 6', 'n7 11', 'n7 4']);
+  expect(followersUnderRepair(frame)).toEqual([]);
 });
 
 const leaderWith = (...peers: readonly PeerProgress[]) =>
@@ -64,8 +50,7 @@ it('the visible range includes the markers, except a matchIndex that is still 0'
 });
 
 it('if the markers do not fit, the range goes to the repair', () => {
-  const step = { step: 'retried', at: 5, rejected: 60, followerTerm: 0, hint: 19, hintTerm: 1, arrivesAt: 5 } as const;
-  const repair = { ...step, from: 61, to: 20, firstRejected: 60, retries: 1, wasPipelining: false };
+  const repair = { step: 'retried', at: 5, arrivesAt: 5, from: 61 } as const;
   const leader = leaderWith(current, { match: 0, next: 20, state: 'probe', repair });
   expect(followedRange(frameOf([leader, ...followers]), 16, leader)).toEqual({ first: 19, last: 34 });
 });

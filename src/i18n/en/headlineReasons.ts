@@ -69,8 +69,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `Its ${term('no-op', 'blank')} entry commits all earlier ones. ${acks(reason, term)}`;
     case 'sent':
       return `The client has sent the request to ${reason.member}.`;
-    case 'timedOut':
-      return `${reason.member} has timed out, so it tries to become the leader.`;
     case 'readAsked':
       return `${reason.member} asks the leader which entries the read must include.`;
     case 'readConfirmed':

@@ -141,9 +141,14 @@ export const legend = {
       'The bar follows the last entry that this member knows to be committed. Its index stands beside the member’s name.',
     ),
     down: row('Down', 'Grey: the entries are on the disk of a member that is not running, and so has no commit index.'),
+    logCheck: row(
+      'Consistency check',
+      'At a step, the outlined entries of a follower and its leader have the same term, or differ.',
+    ),
+    voteCheck: row('Vote', 'At a step, a member has compared the outlined last entries, and grants or refuses its vote.'),
     nextIndex: row(
       'nextIndex',
-      'The next entry that the leader sends to the member above. A dashed line shows its jump after a rejection.',
+      'The next entry that the leader sends to the member above, drawn while that log is being repaired. A dashed line shows its jump after a rejection.',
     ),
     matchIndex: row(
       'matchIndex',

@@ -1,7 +1,7 @@
 /** Messages of the explanations: their questions and labels. The sentences are in the other `why` files. */
 import { unreachable } from '../../base/index.ts';
-import type { Reason, ReasonOf, WhyQuestion } from '../../view/index.ts';
-import { messageName, whyEvents } from './whyEvents.ts';
+import type { Reason, WhyQuestion } from '../../view/index.ts';
+import { whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
 import { evidenceTexts, whySummaries } from './whySummaries.ts';
 import { type SentenceTable, voteNoun, type Wording } from './whyWording.ts';
@@ -34,9 +34,6 @@ export const why = {
   unknownMember: 'a new member',
   sentenceSeparator: ' ',
   asOf: (time: string, text: string) => `At ${time}: ${text}`,
-  /** Puts the message that led to a decision before its sentence. */
-  onMessage: (sender: string, type: ReasonOf<'received'>['message'], text: string) =>
-    `On ${sender}’s ${messageName(type)}, ${text.replace(/^A /, 'a ')}`,
   whyNot: (winner: string, term: number) => `Why did ${winner} win term ${term} and not`,
   question,
   evidence: evidenceTexts,

@@ -67,6 +67,7 @@ export { sequence } from './sequence.ts';
 export { share } from './share.ts';
 export { snapshotRestore } from './snapshotRestore.ts';
 export { stage } from './stage.ts';
+export { steps } from './steps.ts';
 export { storeChart } from './storeChart.ts';
 export { storeDetails } from './storeDetails.ts';
 export { storeExercises } from './storeExercises.ts';

@@ -66,8 +66,6 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return `新 Leader 的空条目一提交，之前的条目也随之提交。${acks(reason)}`;
     case 'sent':
       return `客户端已把请求发往 ${reason.member}。`;
-    case 'timedOut':
-      return `${reason.member} 的选举倒计时结束，开始竞选 Leader。`;
     case 'readAsked':
       return `${reason.member} 向 Leader 询问这次读取必须包含哪些条目。`;
     case 'readConfirmed':

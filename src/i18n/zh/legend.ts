@@ -115,7 +115,9 @@ export const legend: typeof english = {
     absent: ['没有条目', '该节点的日志还没到这个索引。'],
     commitIndex: ['commit index', '竖线之前是该节点已知提交的条目，节点名旁的数字是它的 commit index。'],
     down: ['宕机', '灰色：节点宕机后条目还在磁盘上，但没有 commit index。'],
-    nextIndex: ['nextIndex', 'Leader 下一个要发给该节点的条目。虚线表示被拒绝后的回跳。'],
+    logCheck: ['一致性检查', '单步执行时，框出的 Follower 条目与 Leader 条目任期相同，或者不同。'],
+    voteCheck: ['投票', '单步执行时，节点比较框出的末尾条目，然后同意或拒绝投票。'],
+    nextIndex: ['nextIndex', 'Leader 下一个要发给该节点的条目，修复该节点的日志时会自动标出。虚线表示被拒绝后的回跳。'],
     matchIndex: ['matchIndex', 'Leader 已确认该节点的日志到这里都与自己一致。两种标记可用日志上方的按钮打开。'],
     conflict: [
       '冲突',

@@ -3,7 +3,7 @@ import { unreachable } from '../../base/index.ts';
 import type { WhyQuestion } from '../../view/index.ts';
 import type { why as english } from '../en/why.ts';
 import type { Wording } from '../en/whyWording.ts';
-import { messageName, whyEvents } from './whyEvents.ts';
+import { whyEvents } from './whyEvents.ts';
 import { whyStates } from './whyStates.ts';
 import { evidenceTexts, whySummaries } from './whySummaries.ts';
 import { ROLE_NAMES } from './whyWording.ts';
@@ -32,7 +32,6 @@ export const why: typeof english = {
   unknownMember: '新节点',
   sentenceSeparator: '',
   asOf: (time, text) => `${time} 时，${text}`,
-  onMessage: (sender, type, text) => `收到 ${sender} 的${messageName(type)}后，${text}`,
   whyNot: (winner, term) => `任期 ${term} 为什么是 ${winner} 当选，而不是`,
   question,
   evidence: evidenceTexts,

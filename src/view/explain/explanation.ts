@@ -124,7 +124,6 @@ export type Rationale =
   | { readonly type: 'gaveUp'; readonly term: number; readonly index: number }
   | SplitTally
   | RequestWait
-  | { readonly type: 'timedOut'; readonly member: string }
   | {
       readonly type: 'stepsDown';
       readonly old: string;

@@ -1,38 +1,21 @@
 /** Folds a leader's search for the point at which a follower's log matches: rejections, retries and the final ack. Raft §5.3. */
 import { type Row, SendRow } from '../../sim/index.ts';
 import type { PeerProgress } from '../frame/frame.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { Fold } from './state.ts';
 
 /** Records the send row of a rejected AppendEntries, unless the leader will ignore it as stale. */
 export function foldRejection(fold: Fold, row: Row): void {
   const { a, b, term, index: rejected, time } = row;
-  const follower = fold.members[a - 1];
   const leader = fold.members[b - 1];
   const progress = leader?.progress[a - 1];
-  if (follower === undefined || leader?.term !== term || progress === undefined) return;
+  if (leader?.term !== term || progress === undefined) return;
   const { match, next, state, repair } = progress;
   if (state === 'probe' ? rejected !== next - 1 : state === 'snapshot' || rejected <= match) return;
   const open = repair?.step === 'matched' ? undefined : repair;
   // The leader acts on the first of several rejections in flight.
   if (open?.step === 'rejected' && open.arrivesAt > time && Number.isFinite(open.arrivesAt)) return;
-  // The row does not carry the hint, so it is derived as the follower does. etcd: findConflictByTerm.
-  const prevLogTerm = logTerm(leader.log, rejected) || logTerm(fold.committed, rejected);
-  let hint = Math.min(rejected, logEnd(follower.log));
-  while (logTerm(follower.log, hint) > prevLogTerm) hint--;
-  leader.progress[a - 1] = {
-    ...progress,
-    repair: {
-      ...(open ?? { from: next, to: next, firstRejected: rejected, retries: 0, wasPipelining: state === 'replicate' }),
-      step: 'rejected',
-      at: time,
-      rejected,
-      followerTerm: logTerm(follower.log, rejected),
-      hint,
-      hintTerm: logTerm(follower.log, hint),
-      arrivesAt: SendRow.isLost(row) ? Number.POSITIVE_INFINITY : time + SendRow.latency(row),
-    },
-  };
+  const arrivesAt = SendRow.isLost(row) ? Number.POSITIVE_INFINITY : time + SendRow.latency(row);
+  leader.progress[a - 1] = { ...progress, repair: { step: 'rejected', at: time, arrivesAt, from: open?.from ?? next } };
   leader.version++;
   fold.revision++;
 }
@@ -49,6 +32,6 @@ export function withRepair(progress: PeerProgress, before: PeerProgress | undefi
   if (progress.state !== 'probe' || at < repair.arrivesAt) return progress;
   return {
     ...progress,
-    repair: { ...repair, step: 'retried', at, from: before.next, to: progress.next, retries: repair.retries + 1 },
+    repair: { ...repair, step: 'retried', at, from: before.next },
   };
 }

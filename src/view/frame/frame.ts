@@ -54,22 +54,10 @@ export interface LogRepair {
   /** 'rejected': the follower has responded; 'retried': the leader has lowered nextIndex; 'matched': it has got an ack since. */
   readonly step: 'rejected' | 'retried' | 'matched';
   readonly at: number;
-  /** The prevLogIndex that was rejected last, and the term of the follower's entry there; 0 = it had none. */
-  readonly rejected: number;
-  readonly followerTerm: number;
-  /** The rejection's hint: the index and term of the follower's last entry that may still match. */
-  readonly hint: number;
-  readonly hintTerm: number;
   /** When the rejection reaches the leader; Infinity if it is sent over a cut link. */
   readonly arrivesAt: number;
-  /** nextIndex before and after the leader's latest retry. */
+  /** nextIndex before the leader's latest retry. */
   readonly from: number;
-  readonly to: number;
-  /** The first prevLogIndex that was rejected, and the number of retries since. */
-  readonly firstRejected: number;
-  readonly retries: number;
-  /** The leader was pipelining entries at the first rejection, so it fell back to matchIndex + 1 and ignored the hint. */
-  readonly wasPipelining: boolean;
 }
 
 export interface MemberFrame {

@@ -1,15 +1,7 @@
-/** Gives the row and the headline at a phase that the user has chosen, whatever else happens at that time. */
+/** Gives the time and the row of a phase that the user has chosen. */
 
-import { memberName } from '../../base/index.ts';
-import { ownerOf } from '../explain/changeRows.ts';
-import { explainCommand } from '../explain/clientRequests.ts';
-import { explainElection } from '../explain/election.ts';
-import type { Explanation, Rationale } from '../explain/explanation.ts';
-import { situationOf } from '../explain/leadership.ts';
-import { wonVotesOf } from '../explain/phaseReasons.ts';
-import { withUnsafeSwitches } from '../explain/unsafeRuns.ts';
 import type { Frame } from '../frame/frame.ts';
-import type { ElectionOperation, OperationPhase } from '../frame/operations.ts';
+import type { OperationPhase } from '../frame/operations.ts';
 import { type PhaseRowData, type RowPhase, rowOf } from './phaseRow.ts';
 
 export interface PhaseVisit {
@@ -36,19 +28,4 @@ export function visitedRow(frame: Frame, { id, phase }: PhaseVisit): PhaseRowDat
   const operation = frame.operations.find((each) => each.id === id);
   const row = operation && rowOf(frame, operation);
   return row && { ...row, current: phase, status: row.current === phase && row.status !== 'done' ? row.status : 'moving' };
-}
-
-export function explainVisit(frame: Frame, { id, phase }: PhaseVisit, usual: Explanation): Explanation {
-  const operation = frame.operations.find((each) => each.id === id);
-  if (operation?.type === 'election')
-    return withUnsafeSwitches(frame, { ...usual, why: electionReason(frame, operation, phase) ?? usual.why });
-  const { activity, why = usual.why } = (operation && explainCommand(operation.call.id, situationOf(frame, false))) ?? {};
-  return activity === undefined ? usual : withUnsafeSwitches(frame, { ...usual, activity, why, owner: ownerOf(frame, activity) });
-}
-
-function electionReason(frame: Frame, { member }: ElectionOperation, phase: OperationPhase): Rationale | undefined {
-  if (phase === 'timeout') return { type: 'timedOut', member: memberName(member) };
-  if (phase !== 'leader') return explainElection(frame, frame.members.slice(member - 1, member))?.why;
-  const won = frame.changeList.findLast((change) => change.type === 'elected');
-  return won && wonVotesOf(won);
 }

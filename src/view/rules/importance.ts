@@ -14,7 +14,7 @@ export const IMPORTANCE = {
   deletion: 8,
 } as const;
 
-function importanceOfUse(use: RuleUse): number {
+export function importanceOfUse(use: RuleUse): number {
   switch (use.rule) {
     case 'appendConflict':
       return IMPORTANCE.deletion;

@@ -19,4 +19,4 @@ export {
   type RuleSection,
   rulesRemovedBy,
 } from './ruleTable.ts';
-export { refusalUse } from './uses.ts';
+export { countedMembers, refusalUse, ruleUseIn } from './uses.ts';

@@ -1,7 +1,8 @@
-/** Constructors of rule uses and their values. */
+/** Constructs and reads rule uses and their values. */
 import type { Configuration, LogPosition, RecordedProgress } from '../../sim/index.ts';
 import type { Refusal } from '../frame/missingVotes.ts';
-import type { IndexRange, RuleUse, RuleValues } from './decision.ts';
+import type { Decision, IndexRange, RuleUse, RuleUseOf, RuleValues } from './decision.ts';
+import type { AnyRule } from './ruleTable.ts';
 
 export function decided(values: RuleValues): RuleUse {
   return { ...values, outcome: 'decided' };
@@ -24,6 +25,15 @@ export function leaderCommitUse(
     .filter(({ member }) => config.voters.includes(member) || config.votersOutgoing.includes(member))
     .map(({ member, matchIndex }) => ({ member, matchIndex }));
   return decidedIf(values.quorumAt.index > values.before, { rule: 'leaderCommit', matchIndexes, config, ...values });
+}
+
+export function ruleUseIn<Id extends AnyRule>({ uses }: Decision, rule: Id): RuleUseOf<Id> | undefined {
+  return uses.find((use): use is RuleUseOf<Id> => use.rule === rule);
+}
+
+/** The voters that the leader has counted as having the entry at `index`. */
+export function countedMembers({ matchIndexes }: RuleUseOf<'leaderCommit'>, index: number): number[] {
+  return matchIndexes.flatMap(({ member, matchIndex }) => (matchIndex >= index ? member : [])).sort((a, b) => a - b);
 }
 
 /** The use behind a refusal that was read from the trace, without the event log. */

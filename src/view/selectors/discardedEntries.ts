@@ -4,10 +4,13 @@ import { entryTextOn, isRequestOrInternalWrite } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
 import { textsOn } from '../frame/tablesAt.ts';
+import type { IndexRange } from '../rules/decision.ts';
 
 export interface DiscardedEntries {
-  /** The last one that a client requested, or else the first. */
-  readonly entry: EntryText;
+  /** The ones that are drawn: the last that a client requested, or else both of two, or else the first. */
+  readonly entries: readonly [EntryText, ...EntryText[]];
+  /** The indexes of those. */
+  readonly range: IndexRange;
   readonly count: number;
 }
 
@@ -17,6 +20,8 @@ export function discardedEntries(frame: Frame, member: MemberFrame, clearedAt = 
   if (discarded === undefined || !isLatest(frame, discarded.at, clearedAt)) return undefined;
   const texts = textsOn(frame, member);
   const entries = discarded.entries.flatMap(({ term, index }) => entryTextOn(texts, term, index, member.ordinal) ?? []);
-  const entry = entries.findLast(isRequestOrInternalWrite) ?? entries[0];
-  return entry && { entry, count: discarded.count };
+  const write = entries.findLast(isRequestOrInternalWrite);
+  const [first, ...others] = write ? [write] : entries.slice(0, discarded.count === 2 ? 2 : 1);
+  if (first === undefined) return undefined;
+  return { entries: [first, ...others], range: { first: first.index, last: first.index + others.length }, count: discarded.count };
 }

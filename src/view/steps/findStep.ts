@@ -1,69 +1,30 @@
-/** Finds the next or previous step in a run's event log, with its members' decisions and the subject of its caption. */
-import { type EventKind, type EventLog, type EventOf, SECOND, type SimTime } from '../../sim/index.ts';
-import type { Decision, RuleUse } from '../rules/decision.ts';
+/** Finds the next or previous step in a run's event log, with its members' decisions and the subject of its words. */
+import { type CausalEvent, type EventKind, type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
+import { brokenUse } from '../rules/brokenUse.ts';
+import type { Decision } from '../rules/decision.ts';
+import { decisionOf, lastOfEachRule } from '../rules/decisionOf.ts';
 import { withApplies } from '../rules/findDecisions.ts';
-import { importanceOf, mainUse } from '../rules/importance.ts';
-import type { AnyRule } from '../rules/ruleTable.ts';
-import { reasonOf } from '../why/eventReasons.ts';
-import type { EventReason } from '../why/reasons.ts';
-import { isNotable, type StepItem, stepContents } from './stepContents.ts';
-
-export interface PlaybackStep {
-  readonly at: SimTime;
-  /** At most one for each member, the most instructive first. */
-  readonly decisions: readonly Decision[];
-  readonly subject: StepSubject;
-  /** The step before, so that the caption can differ from that one's. Undefined: there is none within `MAX_STEP_LENGTH`. */
-  readonly previous: { readonly at: SimTime; readonly subject: StepSubject } | undefined;
-}
-
-/** The subject of a step's caption: the equal decisions of `members`, in ascending order, or another event. */
-export type StepSubject =
-  | {
-      readonly type: 'decision';
-      readonly members: readonly number[];
-      readonly use: RuleUse;
-      readonly received: Receipt | undefined;
-    }
-  /** `endedCall`: the call whose client gets its result. */
-  | { readonly type: 'event'; readonly reason: EventReason; readonly endedCall?: number };
-
-interface Receipt {
-  readonly from: number;
-  readonly message: EventOf<'receive'>['message']['type'];
-}
+import { IMPORTANCE, importanceOfUse } from '../rules/importance.ts';
+import { causeOf, reasonOf } from '../why/eventReasons.ts';
+import type { PlaybackStep, StepDecision, StepSubject } from './step.ts';
+import { type StepItem, stepContents } from './stepContents.ts';
+import { likenessOf, type StepUse } from './stepUse.ts';
 
 /** How far the step before is sought. */
 const MAX_STEP_LENGTH = 10 * SECOND;
 /** The log is scanned in parts of this length, because the nearest step is usually in the first. */
 const SCAN_LENGTH = SECOND;
 
-/** The rules by which several members can decide alike at a broadcast. Their sentences have a plural. */
-const SHARED_RULES: readonly AnyRule[] = [
-  'persist',
-  'voteTerm',
-  'voteOnce',
-  'voteUpToDate',
-  'leaderKnown',
-  'higherTerm',
-  'appendTerm',
-  'appendPrev',
-  'appendConflict',
-  'appendNew',
-  'appendCommit',
-  'separateHeartbeats',
-];
-
 /** In the order in which they become a step's subject; `decision` stands for any event with one. */
-const SUBJECT_ORDER: readonly (EventKind | 'decision')[] = ['stop', 'boot', 'decision', 'action', 'response', 'end'];
+const SUBJECT_ORDER: readonly (EventKind | 'decision')[] = ['stop', 'boot', 'decision', 'action', 'end', 'failure', 'delivery'];
 
-type Contents = readonly [at: SimTime, items: readonly StepItem[]];
+export type StepContents = readonly [at: SimTime, items: readonly StepItem[]];
 
 /** The first step after `after`, from the events before `until`. If it is not before `until`, it is still incomplete. */
 export function nextStep(log: EventLog, after: SimTime, until: SimTime): PlaybackStep | undefined {
   for (let from = after + 1; ; from += SCAN_LENGTH) {
     const to = Math.min(from + SCAN_LENGTH, until);
-    const [first] = [...stepContents(log, from, to)].sort(([a], [b]) => a - b);
+    const [first] = stepContents(log, from, to);
     if (first !== undefined && (first[0] < to || to === until)) return stepOf(log, first);
     if (to === until) return undefined;
   }
@@ -80,61 +41,92 @@ function contentsBefore(
   before: SimTime,
   since: SimTime,
   matches: (item: StepItem) => boolean,
-): Contents | undefined {
+): StepContents | undefined {
   for (let to = before; to > Math.max(0, since); to -= SCAN_LENGTH) {
-    const steps = [...stepContents(log, Math.max(since, to - SCAN_LENGTH), to)].filter(
-      ([at, items]) => at < to && items.some(matches),
-    );
-    if (steps.length > 0) return steps.sort(([a], [b]) => b - a)[0];
+    const steps = [...stepContents(log, Math.max(since, to - SCAN_LENGTH), to)];
+    const last = steps.findLast(([at, items]) => at < to && items.some(matches));
+    if (last !== undefined) return last;
   }
   return undefined;
 }
 
-function stepOf(log: EventLog, [at, items]: Contents): PlaybackStep {
+/** @param isWanted the subject is chosen among these items */
+export function stepOf(log: EventLog, [at, items]: StepContents, isWanted: (item: StepItem) => boolean = () => true): PlaybackStep {
   const before = contentsBefore(log, at, at - MAX_STEP_LENGTH, () => true);
+  const subject = subjectOf(log, items.filter(isWanted));
+  const decided = byInstructiveness(items);
+  const inOrder = subject.type === 'decision' ? [...subject.alike, ...decided] : decided;
   return {
     at,
-    decisions: decidersOf(items).map(({ decision }) => withApplies(log, decision)),
-    subject: subjectOf(log, items),
+    subject,
+    decided,
+    decisions: withFsyncs(log, firstOfEachMember(inOrder), Math.max(at - SCAN_LENGTH, before?.[0] ?? 0), at),
     previous: before && { at: before[0], subject: subjectOf(log, before[1]) },
   };
 }
 
-interface Decider {
-  readonly decision: Decision;
-  readonly use: RuleUse;
-  readonly received: Receipt | undefined;
-  /** Equal for equal decisions. */
-  readonly key: string;
+function keyOf(decision: StepDecision): string {
+  const { use, from } = decision;
+  return JSON.stringify([use.rule, from, likenessOf(use, decision), brokenUse(decision)?.rule]);
 }
 
-/** Each member's most important decision: the most important first, and among those the one that most members share. */
-function decidersOf(items: readonly StepItem[]): Decider[] {
-  const all = items.flatMap(({ event, decision }) => {
-    if (decision === undefined) return [];
-    const use = mainUse({ ...decision, uses: decision.uses.filter((each) => isNotable(each, decision)) }) ?? mainUse(decision);
-    if (use === undefined) return [];
-    const received = event.kind === 'receive' ? { from: event.from, message: event.message.type } : undefined;
-    const isShared = SHARED_RULES.includes(use.rule) && !(use.rule === 'voteOnce' && use.votedFor === decision.member);
-    return [{ decision, use, received, key: JSON.stringify([use, received, isShared ? 0 : decision.member]) }];
+/**
+ * A rejection comes first, because the steps after it follow from it. An entry of another term shows more of the consistency check
+ * than a missing one.
+ */
+function instructivenessOf(use: StepUse): number {
+  if (use.rule === 'checkQuorum' && use.step === 'voteIgnored') return IMPORTANCE.rejection;
+  if (use.rule !== 'appendPrev' || use.isAccepted) return importanceOfUse(use);
+  return IMPORTANCE.deletion + (use.ownTerm === undefined ? 1 : 2);
+}
+
+/** The most important first, and among those the one that most members share. */
+function byInstructiveness(items: readonly StepItem[]): StepDecision[] {
+  const all = items.flatMap(({ decision }) => (decision === undefined ? [] : { decision, key: keyOf(decision) }));
+  const ranked = all.map(({ decision, key }) => ({
+    decision,
+    importance: instructivenessOf(decision.use),
+    shares: all.filter((other) => other.key === key).length,
+  }));
+  ranked.sort((a, b) => b.importance - a.importance || b.shares - a.shares || a.decision.member - b.decision.member);
+  return ranked.map(({ decision }) => decision);
+}
+
+function firstOfEachMember<Each extends Decision>(decisions: readonly Each[]): Each[] {
+  return decisions.filter((decision) => decision === decisions.find(({ member }) => member === decision.member));
+}
+
+/** An ordinary fsync is no step of its own, so the Rules panel shows it at the next one. */
+function withFsyncs(log: EventLog, decisions: readonly Decision[], after: SimTime, at: SimTime): Decision[] {
+  const fsyncs = [...log.between(after + 1, at + 1)].filter(({ kind }) => kind === 'fsync');
+  const saves = firstOfEachMember(fsyncs.flatMap((event) => decisionOf(event, log) ?? []).reverse());
+  const all = firstOfEachMember([...decisions, ...saves.toSorted((a, b) => a.member - b.member)]);
+  return all.map(({ member, at: decidedAt, ref, uses }) => {
+    const saved = saves.find((each) => each.member === member)?.uses.filter(({ rule }) => rule === 'persist') ?? [];
+    const earlier = saved.filter((use) => !uses.includes(use));
+    return withApplies(log, { member, at: decidedAt, ref, uses: lastOfEachRule([...earlier, ...uses]) });
   });
-  const shares = ({ key }: Decider) => all.filter((other) => other.key === key).length;
-  return all
-    .toSorted(
-      (a, b) =>
-        importanceOf(b.decision) - importanceOf(a.decision) || shares(b) - shares(a) || a.decision.member - b.decision.member,
-    )
-    .filter(({ decision }, i, sorted) => sorted.findIndex((other) => other.decision.member === decision.member) === i);
 }
 
 function subjectOf(log: EventLog, items: readonly StepItem[]): StepSubject {
-  const rank = ({ event, decision }: StepItem) =>
-    SUBJECT_ORDER.indexOf(decision === undefined || event.kind === 'boot' ? event.kind : 'decision');
+  const rank = ({ event, decision }: StepItem) => SUBJECT_ORDER.indexOf(decision === undefined ? event.kind : 'decision');
   const main = items.reduce((best, item) => (rank(item) < rank(best) ? item : best));
-  const deciders = decidersOf(items);
-  const [first] = deciders;
-  if (main.event.kind === 'end') return { type: 'event', reason: reasonOf(log, main.event), endedCall: main.event.call };
-  if (first === undefined || SUBJECT_ORDER[rank(main)] !== 'decision') return { type: 'event', reason: reasonOf(log, main.event) };
-  const members = deciders.filter(({ key }) => key === first.key).map(({ decision }) => decision.member);
-  return { type: 'decision', members, use: first.use, received: first.received };
+  const [first, ...others] = byInstructiveness(items);
+  if (first === undefined || main.decision === undefined) return eventSubject(log, main.event);
+  const alike = firstOfEachMember([first, ...others.filter((other) => keyOf(other) === keyOf(first))]);
+  return { type: 'decision', alike: [first, ...alike.slice(1)] };
+}
+
+function eventSubject(log: EventLog, event: CausalEvent): StepSubject {
+  const { id, at } = event;
+  // The response says what a stream message contains.
+  const described = (event.kind === 'delivery' && causeOf(log, event)) || event;
+  const caller = event.kind === 'action' ? event.action : event;
+  return {
+    type: 'event',
+    ref: { id, at },
+    reason: reasonOf(log, described),
+    client: 'client' in caller ? caller.client : 0,
+    ...(event.kind === 'end' && { endedCall: event.call }),
+  };
 }

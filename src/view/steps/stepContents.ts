@@ -11,19 +11,21 @@ import {
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
-import type { Decision, RuleUse } from '../rules/decision.ts';
+import type { Decision } from '../rules/decision.ts';
 import { decisionOf } from '../rules/decisionOf.ts';
+import type { StepDecision } from './step.ts';
+import { notableUse, routineUse } from './stepUse.ts';
 
 /** An event that a step shows, with the decision made at it. */
 export interface StepItem {
   readonly event: CausalEvent;
-  readonly decision: Decision | undefined;
+  readonly decision: StepDecision | undefined;
   /** The event is shown only because it sends or receives the heartbeats of an idle cluster. */
   readonly isIdle: boolean;
 }
 
-/** Copies of a broadcast that arrive further apart than this are separate steps. */
-const MAX_SPREAD = 100 * MILLISECOND;
+/** Copies of a broadcast that arrive further apart than this are separate steps. No step is later after its events. */
+export const MAX_SPREAD = 100 * MILLISECOND;
 /** How long the effects of a receipt, such as an fsync or a response, stay in step with those of the other copies. */
 const MAX_EFFECT_DELAY = 200 * MILLISECOND;
 /** Heartbeats are a step only if nothing else has happened for this long. */
@@ -32,55 +34,53 @@ const QUIET_TIME = 50 * MILLISECOND;
 const MAX_HEARTBEAT_AGE = 300 * MILLISECOND;
 /** It covers every chain of the durations above, so that a step does not depend on where the scan begins. */
 const LOOKBACK = SECOND;
+/** etcd's documentation expects an fsync to take less. */
+const SLOW_FSYNC = 10 * MILLISECOND;
 
-/** The events that are a step without a decision. */
-const STEP_EVENTS: readonly EventKind[] = ['action', 'boot', 'stop', 'response', 'end'];
+/** What the user does, and what happens to a process. */
+const INTERVENTIONS: readonly EventKind[] = ['action', 'boot', 'stop'];
 
 /**
- * The items of the steps from `from` on, by the step's time, from the events before `to`. A step at or after `to` is incomplete.
+ * The items of the steps from `from` on, in the order of the steps' times, from the events before `to`. A step at or after `to` is
+ * incomplete.
  */
 export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
   const steps = new Map<SimTime, StepItem[]>();
   const delayOf = createDelays(log);
   const isIdleHeartbeat = createHeartbeatFilter(log);
   const isFirstIgnored = createIgnoredRequestFilter();
+  const isUnusualFsync = createFsyncFilter();
   let lastActivity = Number.NEGATIVE_INFINITY;
   for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
     const at = event.at + delayOf(event);
-    const decision = decisionOf(event, log);
-    const isActivity = STEP_EVENTS.includes(event.kind) || (decision?.uses.some((use) => isNotable(use, decision)) ?? false);
-    if (isActivity) lastActivity = event.at;
+    const decision = event.kind === 'boot' ? undefined : decisionOf(event, log);
+    const notable = decision && notableUse(decision);
+    const isPlainStep = INTERVENTIONS.includes(event.kind) || reachesClient(log, event);
+    if (isPlainStep || notable !== undefined) lastActivity = event.at;
     const isHeartbeat = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME);
-    const isNews = isFirstIgnored(event, decision) || isActivity;
-    if ((isNews || isHeartbeat) && at >= from) steps.set(at, [...(steps.get(at) ?? []), { event, decision, isIdle: !isNews }]);
+    const isUnusual = [isFirstIgnored(event, decision), isUnusualFsync(event)].includes(true);
+    const use = notable ?? (decision && (isUnusual || isHeartbeat) ? routineUse(decision) : undefined);
+    if (at < from || !(isPlainStep || use !== undefined)) continue;
+    const sender = event.kind === 'receive' ? event.from : 0;
+    const isIdle = isHeartbeat && !isUnusual && notable === undefined;
+    const item = { event, decision: decision && use && { ...decision, use, from: sender }, isIdle };
+    steps.set(at, [...(steps.get(at) ?? []), item]);
   }
-  return steps;
+  return new Map([...steps].sort(([a], [b]) => a - b));
 }
 
-/** Routine traffic, and responses that are only counted or come too late, are no steps. */
-export function isNotable(use: RuleUse, { uses }: Decision): boolean {
-  if (use.outcome !== 'decided') return false;
-  switch (use.rule) {
-    case 'heartbeat':
-    case 'separateHeartbeats':
-    case 'staleMessage':
-    case 'belowCommit':
-    case 'apply':
-    case 'preVote':
-      return false;
-    case 'winElection':
-      return use.isWon;
-    case 'appendPrev':
-      return !use.isAccepted;
-    case 'appendTerm':
-      return use.isAnswered;
-    case 'appendSucceeded':
-      return uses.some((other) => other.rule === 'leaderCommit' && use.matchIndex > Math.max(use.before, other.before));
-    case 'checkQuorum':
-      return use.step !== 'checked' || !use.hasQuorum;
-    default:
-      return true;
-  }
+/** A response and its arrival are one step, at the arrival. An attempt that no member has answered is none. */
+function reachesClient(log: EventLog, { kind, cause }: CausalEvent): boolean {
+  return kind === 'end' || kind === 'delivery' || (kind === 'failure' && cause !== null && log.get(cause)?.kind === 'response');
+}
+
+/** Returns a function to call with each event in order: whether it ends an fsync that was slow, or during which the user acted. */
+function createFsyncFilter(): (event: CausalEvent) => boolean {
+  let lastIntervention = Number.NEGATIVE_INFINITY;
+  return (event) => {
+    if (INTERVENTIONS.includes(event.kind)) lastIntervention = event.at;
+    return event.kind === 'fsync' && (event.at - event.startedAt > SLOW_FSYNC || lastIntervention > event.startedAt);
+  };
 }
 
 /**

@@ -9,6 +9,8 @@ import {
   findUse,
   firstBrokenDecision,
   nextStep,
+  type PhaseTarget,
+  phaseStep,
   previousStep,
   storedStateOf,
 } from '../../view/index.ts';
@@ -20,6 +22,8 @@ export const RULE_QUERIES = {
   /** The last step before `time`, but not before `since`. It skips the heartbeats of an idle cluster. */
   previousStep: async (context: LogContext, time: SimTime, since: SimTime) =>
     previousStep(await loadEventLog(context), time, since),
+  /** The step that stands for a phase. The time is the target's `searchEnd`. */
+  phaseStep: async (context: LogContext, _time: SimTime, target: PhaseTarget) => phaseStep(await loadEventLog(context), target),
   /** The members' decisions up to a playhead that is at no step of `view/steps`. The time is just after the playhead. */
   stepDecisions: async (context: LogContext, time: SimTime, previousStop: SimTime) =>
     decisionsOfStep(await loadEventLog(context), previousStop, time - 1),

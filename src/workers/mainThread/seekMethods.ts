@@ -4,7 +4,7 @@ import type { ActionSender } from './actionSender.ts';
 import type { RunPlayback } from './run/playbackInterface.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
-type SeekMethods = Pick<RunPlayback, 'seek' | 'scrub' | 'backToLive' | 'replayLastAction' | 'keepsPlaying'>;
+type SeekMethods = Pick<RunPlayback, 'seek' | 'showStep' | 'scrub' | 'backToLive' | 'replayLastAction' | 'keepsPlaying'>;
 
 export function seekMethods(trace: TraceBuffer, actions: ActionSender, origins: ActionOrigins): SeekMethods {
   const { publisher, recording, pause } = trace;
@@ -16,6 +16,11 @@ export function seekMethods(trace: TraceBuffer, actions: ActionSender, origins: 
     seek(time) {
       pause();
       jumpTo(time);
+    },
+    showStep(step, time) {
+      pause();
+      jumpTo(time);
+      publisher.update({ step: step && { ...step, at: time } });
     },
     scrub(time) {
       if (!publisher.state().isScrubbing) pause();

@@ -85,7 +85,8 @@ export function createStatePublisher(
   function update(changes: Partial<RunState>): void {
     const keys = Object.keys(changes) as (keyof RunState)[];
     if (keys.every((key) => state[key] === changes[key])) return;
-    state = { ...state, ...changes };
+    // A step is shown only until playback goes on.
+    state = { ...state, ...changes, ...(changes.playing && { step: undefined }) };
     notify();
   }
 

@@ -29,6 +29,14 @@ export async function moveToStep(context: StepContext, direction: StepDirection)
   return true;
 }
 
+/** Shows the step on which the playhead already stands, if there is one. */
+export async function showStepAtPlayhead({ trace, query }: StepContext): Promise<void> {
+  const playhead = trace.playhead();
+  const at = playhead - (trace.publisher.state().atLive ? 1 : 0);
+  const step = await query('nextStep', at + 1, at - 1);
+  if (step?.at === at && isStillAt(trace, playhead)) trace.publisher.update({ step });
+}
+
 async function seekPrevious({ trace, query }: StepContext): Promise<void> {
   const { atLive, annotations } = trace.publisher.state();
   const start = trace.playhead();

@@ -7,6 +7,8 @@ const MAX_QUEUED_STEPS = 10;
 
 interface StepQueue {
   enqueue(direction: StepDirection): Promise<void>;
+  /** A run that was left paused at a step shows that step again. */
+  restore(): void;
   isBusy(): boolean;
 }
 
@@ -27,13 +29,19 @@ export function createStepQueue(context: Dependencies): StepQueue {
         .then(({ moveToStep }) => moveToStep(context, direction))
         .catch(() => false)
         .then((isDone) => {
-          // Without the event log, the trace alone decides, and there is no caption.
+          // Without the event log, the trace alone decides, and the story's lines stay.
           if (!isDone && direction === 'next') context.step('decision');
           else if (!isDone) context.stepBack();
           count--;
           context.settleIdle();
         });
       return last;
+    },
+    restore() {
+      const { playing, missing } = context.trace.publisher.state();
+      if (playing || missing !== undefined) return;
+      // Without the event log, the story's lines stay.
+      import('./stepNavigation.ts').then(({ showStepAtPlayhead }) => showStepAtPlayhead(context)).catch(() => {});
     },
     isBusy: () => count > 0,
   };

@@ -1,11 +1,11 @@
 title: {en: "Figure 7 of the Raft paper", zh: "Raft 论文图 7"}
 order: 4
 text:
-  en: "Predict which entries n1 will overwrite once elected, then press Play, or turn on nextIndex and step."
-  zh: "先预测 n1 当选后会覆盖哪些条目，再点“播放”；也可以打开日志上方的 nextIndex，单步观察。"
+  en: "Predict which entries n1 will overwrite once elected, then press Play, or go step by step."
+  zh: "先预测 n1 当选后会覆盖哪些条目，再点“播放”；也可以单步观察。"
 scenario:
   members: 7
-  # The followers that reject get their AppendEntries 1 ms apart, so that each rejection and retry is a step of its own.
+  # The followers that reject get their AppendEntries 1 ms apart, so that each retry is a step of its own.
   uneven: {'1>3': 0.011, '1>6': 0.012, '1>7': 0.013}
   electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
   logs:

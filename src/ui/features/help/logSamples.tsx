@@ -2,6 +2,7 @@
 import { CommitMarker } from '../../regions/log/CommitMarker.tsx';
 import { ProgressIcon } from '../../regions/log/icons.tsx';
 import { type CellLook, CellSample, PLAIN_CELL } from '../../regions/log/LogCell.tsx';
+import { type Sign, SignShape } from '../../regions/log/StepMarks.tsx';
 import styles from './LegendSections.module.css';
 import { TERM } from './stageSamples.tsx';
 
@@ -23,6 +24,18 @@ export function BothSizesSample(look: Partial<CellLook>) {
   );
 }
 
+function SignSamples({ signs }: { readonly signs: readonly Sign[] }) {
+  return (
+    <span className={styles.pair}>
+      {signs.map((sign) => (
+        <svg key={sign} width={20} height={20} viewBox="-10 -10 20 20" aria-hidden="true">
+          <SignShape sign={sign} />
+        </svg>
+      ))}
+    </span>
+  );
+}
+
 export const LOG_MARK_SAMPLES = {
   term: <BothSizesSample term={3} />,
   absent: <EntrySample {...NO_ENTRY} />,
@@ -37,6 +50,8 @@ export const LOG_MARK_SAMPLES = {
       <EntrySample />
     </span>
   ),
+  logCheck: <SignSamples signs={['equal', 'different']} />,
+  voteCheck: <SignSamples signs={['granted', 'refused']} />,
   nextIndex: <ProgressIcon marker="next" />,
   matchIndex: <ProgressIcon marker="match" />,
   conflict: <BothSizesSample replacedBy={2} isDoomed />,

@@ -196,6 +196,7 @@ export const MEMBER_SAMPLES = {
     <Drawing>
       <g className={memberStyles.member} transform="translate(0 -19)">
         <MiniLog
+          member={0}
           log={{ cells: MINI_CELLS, columns: { count: 3, pitch: 22, width: 63 }, lastIndex: 9, commitIndex: 7, committedCells: 1 }}
           sizes={{ ...LAYOUT, miniLog: 'indexRow' }}
         />

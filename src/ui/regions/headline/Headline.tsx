@@ -55,7 +55,7 @@ export function Headline(props: HeadlineProps) {
   const { form, actions, hasActions = false, hasToast = false, hasUndo = false, hasList = false } = props;
   const [box, setBox] = useState<HTMLElement | null>(null);
   const [largeLine, setLargeLine] = useState<HTMLElement | null>(null);
-  const status = useStatus(!hasList, usePhaseVisit());
+  const status = useStatus(!hasList);
   const { explanation } = status;
   const row = usePhaseRow((each) => each);
   const pending = usePendingActions();
@@ -75,8 +75,8 @@ export function Headline(props: HeadlineProps) {
   useReadingTime();
 
   const { wraps } = FORMS[form];
-  const why = parts.hasWhy && explanation && <WhyButton explanation={explanation} />;
-  const activity = wanted.says === 'both' && mode === 'none' ? explanation?.activity : undefined;
+  const why = parts.hasWhy && explanation && <WhyButton explanation={explanation} step={status.step} />;
+  const activity = wanted.says === 'both' && mode === 'none' && status.step === undefined ? explanation?.activity : undefined;
   return (
     <header
       ref={form === 'box' ? setBox : undefined}
@@ -85,7 +85,6 @@ export function Headline(props: HeadlineProps) {
       data-form={form}
       data-content={wanted.content}
       data-overflows={parts.typeStep}
-      data-hides-statement={parts.hidesStatement || undefined}
       data-has-row={parts.hasRow || undefined}
       data-has-toast={situation.hasToast || undefined}
       data-has-actions={Boolean(actions) || undefined}
@@ -153,9 +152,10 @@ function useSituation(
 }
 
 /** Names the types of the facts that the lines state. */
-function factAttributes({ explanation }: HeadlineStatus): Record<`data-${string}`, string | undefined> {
+function factAttributes({ explanation, step }: HeadlineStatus): Record<`data-${string}`, string | undefined> {
   return {
     'data-headline': explanation?.leaderStatus.type ?? 'starting',
+    'data-step': step && (step.subject.type === 'decision' ? step.subject.alike[0].use.rule : step.subject.reason.type),
     'data-activity': explanation?.activity?.type,
     'data-why': explanation?.why.type,
   };

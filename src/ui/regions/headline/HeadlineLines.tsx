@@ -47,7 +47,6 @@ export function SmallLine({ text, status, mode }: SmallLineProps) {
       style={{ '--letters': estimateTextWidth(text) } as CSSProperties} // the type omits custom properties
       className={styles.reason}
       data-mode={mode}
-      data-step-caption={(mode === 'none' && status.isStepCaption) || undefined}
     >
       {mode === 'none' ? (
         <Sentence text={text} userTexts={status.userTexts} />

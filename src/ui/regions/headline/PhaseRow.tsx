@@ -44,7 +44,7 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
           aria-current={i === current ? 'step' : undefined}
           aria-disabled={each.from === undefined}
           tabIndex={each.from === undefined ? -1 : 0}
-          onClick={() => each.from !== undefined && goToPhase(row.id, each)}
+          onClick={() => each.from !== undefined && void goToPhase(row.id, each)}
         >
           <span className={styles.label}>
             {i === current && mark ? (

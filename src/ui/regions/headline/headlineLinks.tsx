@@ -2,7 +2,15 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { deepEqual } from '../../../base/index.ts';
 import { formatAction } from '../../../i18n/index.ts';
-import { type CommandResult, describeAction, type Explanation, headlineQuestion, isDrawnAtOnce } from '../../../view/index.ts';
+import {
+  type CommandResult,
+  describeAction,
+  type Explanation,
+  headlineQuestion,
+  isDrawnAtOnce,
+  type PlaybackStep,
+  stepQuestion,
+} from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -11,12 +19,18 @@ import { showCallInStore } from '../../core/storeNavigation.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 
+interface WhyButtonProps {
+  readonly explanation: Explanation;
+  /** The large line describes this step instead. */
+  readonly step: PlaybackStep | undefined;
+}
+
 /** Opens the inspector on the question about the large line, if that has one. */
-export function WhyButton({ explanation }: { readonly explanation: Explanation }) {
+export function WhyButton({ explanation, step }: WhyButtonProps) {
   const app = useApp();
   const messages = useMessages().panels;
   const run = useRun();
-  const subject = useFrame((frame) => headlineQuestion(frame, explanation, run.journal()), deepEqual);
+  const subject = useFrame((frame) => (step ? stepQuestion(step) : headlineQuestion(frame, explanation, run.journal())), deepEqual);
   const { explanations } = useDisclosure();
   const hasInspector = useHasInspector();
   const { panels } = useDrawn();

@@ -69,8 +69,6 @@ export interface WantedParts {
 
 export interface HeadlineParts {
   readonly hasStatement: boolean;
-  /** The sentence on a chosen phase takes the place of the large line. */
-  readonly hidesStatement: boolean;
   readonly smallLine: string;
   readonly hasRow: boolean;
   readonly hasLinks: boolean;
@@ -133,7 +131,6 @@ export function fitParts(situation: HeadlineSituation, wanted: WantedParts, over
   const isWhyDisplaced = hasRow && (situation.hasToast || (wanted.row === 'moving' && smallLine === ''));
   return {
     hasStatement,
-    hidesStatement: omitted === 'statement',
     smallLine,
     hasRow,
     hasLinks: !(isSmall && omitted === 'smallLine') && !isCoveredByToast(situation),
@@ -142,10 +139,9 @@ export function fitParts(situation: HeadlineSituation, wanted: WantedParts, over
   };
 }
 
-/** A moving row wins over the small line, and the small line over any other row. */
-function lineToOmit(form: HeadlineForm, { row, smallLine, hasPendingActions }: WantedParts): 'statement' | 'smallLine' | 'row' {
+/** A row that moves or is being used wins over the small line, and the small line over any other row. */
+function lineToOmit(form: HeadlineForm, { row, smallLine, hasPendingActions }: WantedParts): 'smallLine' | 'row' {
   if (row === undefined) return 'row';
-  if (row === 'visited' && (form === 'box' || form === 'compact')) return 'statement';
   const isLineFree = smallLine === '' && !hasPendingActions && !FORMS[form].isBrief;
-  return row === 'moving' || isLineFree ? 'smallLine' : 'row';
+  return row === 'moving' || row === 'visited' || isLineFree ? 'smallLine' : 'row';
 }

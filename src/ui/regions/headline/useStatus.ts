@@ -1,6 +1,6 @@
 /** The headline's two sentences: the consequence of the latest event, and its mechanism. */
 import { formatHeadline, type Messages } from '../../../i18n/index.ts';
-import type { Explanation, PhaseVisit } from '../../../view/index.ts';
+import type { Explanation, PlaybackStep } from '../../../view/index.ts';
 import { userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -9,7 +9,7 @@ import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import type { Drawn } from '../../core/views/drawnParts.ts';
 import { useExplanation } from './useExplanation.ts';
-import { useStepCaption } from './useStepCaption.ts';
+import { useStepStatus } from './useStepStatus.ts';
 
 /** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
@@ -27,7 +27,8 @@ export interface HeadlineStatus {
   /** '' if the picture has no headline. */
   readonly statement: string;
   readonly reason: string;
-  readonly isStepCaption?: boolean;
+  /** The two sentences describe this step, and not `explanation`. */
+  readonly step?: PlaybackStep;
   /** The keys, values, lock names and command lines in the two sentences, which are no glossary terms. */
   readonly userTexts?: readonly string[];
 }
@@ -40,15 +41,14 @@ export function wordLines(messages: Messages, drawn: Drawn, explanation: Explana
   return [statement, hasReason ? reason : ''];
 }
 
-export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStatus {
+export function useStatus(standsAlone = false): HeadlineStatus {
   const messages = useMessages();
   const { chrome } = messages;
-  const explanation = useExplanation(standsAlone, visit);
+  const explanation = useExplanation(standsAlone);
   const run = useRun();
   const drawn = useDrawn();
   const { status: revealsStatus, explanations } = useDisclosure();
-  const step = useStepCaption(revealsStatus ? explanation : undefined);
-  const { text: stepCaption, facts: stepFacts } = step ?? {};
+  const step = useStepStatus(explanation);
   const isFree = useActivity(({ type }) => type === 'free');
   const isUnplayed = useRunState(({ playing }) => !playing && run.live() <= 1) && isFree;
   const playsOnAction = useRunState((state) => state.playsOnAction);
@@ -60,19 +60,15 @@ export function useStatus(standsAlone = false, visit?: PhaseVisit): HeadlineStat
       ? { statement: chrome.restoring, reason: chrome.restoringDetail }
       : { statement: chrome.starting, reason: chrome.startingDetail };
   if (!drawn.headline || isAboutExhibit) return { explanation, statement: '', reason: '' };
+  if (step !== undefined) return { explanation, ...step };
 
   const [statement, reason] = wordLines(messages, drawn, explanation);
   const status: HeadlineStatus = {
     explanation,
     statement: revealsStatus ? statement : chrome.withheld,
     reason: '',
-    userTexts: userTextsOf([explanation, stepFacts]),
+    userTexts: userTextsOf(explanation),
   };
   if (!explanations) return status;
-  const usualReason = isUnplayed || playsOnAction ? chrome.pressPlay(reason).trimStart() : reason;
-  return {
-    ...status,
-    reason: stepCaption ?? usualReason,
-    isStepCaption: stepCaption !== undefined,
-  };
+  return { ...status, reason: isUnplayed || playsOnAction ? chrome.pressPlay(reason).trimStart() : reason };
 }

@@ -6,9 +6,9 @@ import { GAP, labelStep } from './layout.ts';
 import type { MemberRowProps } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 
-type AxisProps = Pick<MemberRowProps, 'layout' | 'hasCommitIndexes' | 'keyOffset' | 'isStreaming' | 'isDescribed'>;
+type AxisProps = Pick<MemberRowProps, 'layout' | 'hasCommitIndexes' | 'keyOffset' | 'isStreaming' | 'isDescribed' | 'stepCells'>;
 
-export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming, isDescribed }: AxisProps) {
+export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming, isDescribed, stepCells }: AxisProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const marks = useMarks(() => layout.columns.map((_, at) => `entry ${layout.first + at}` as const));
@@ -27,13 +27,15 @@ export function Axis({ layout, hasCommitIndexes, keyOffset, isStreaming, isDescr
           const index = layout.first + at;
           if (column.isFolded) return undefined;
           const isFold = column.foldsFrom !== undefined;
-          const label = isFold ? foldLabel(column.foldsFrom, index) : index % labelStep(layout, column) === 0 && index;
+          const isRead = stepCells.some((cell) => cell.index === index);
+          const label = isFold ? foldLabel(column.foldsFrom, index) : (isRead || index % labelStep(layout, column) === 0) && index;
           return (
             <th
               key={index - keyOffset}
               scope="col"
               aria-colindex={isStreaming ? undefined : index}
               className={styles.index}
+              data-is-read={isRead || undefined}
               style={{ width: column.width - GAP }}
             >
               {label && marks.includes(`entry ${index}`) ? <b data-mentioned>{label}</b> : label}

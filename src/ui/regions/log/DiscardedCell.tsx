@@ -1,8 +1,9 @@
-/** The entries that a member has discarded, struck out beside its row. */
+/** The entries that a member has discarded, struck out beside its row, after their indexes. */
+import { formatRange } from '../../../i18n/index.ts';
 import type { DiscardedEntries } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { CellSample, describeEntry, PLAIN_CELL } from './LogCell.tsx';
-import { type DiscardedColumn, GAP } from './layout.ts';
+import { type DiscardedColumn, discardedChars, GAP } from './layout.ts';
 import styles from './MemberRow.module.css';
 
 interface DiscardedCellProps {
@@ -10,15 +11,25 @@ interface DiscardedCellProps {
   readonly column: DiscardedColumn;
 }
 
-export function DiscardedCell({ discarded: { entry, count }, column }: DiscardedCellProps) {
+export function DiscardedCell({ discarded, column }: DiscardedCellProps) {
   const messages = useMessages();
-  const description = messages.log.describeDiscarded(describeEntry(messages, entry), entry.index, count);
-  const cell = { ...PLAIN_CELL, ...entry, isDoomed: true };
+  const { entries, range, count } = discarded;
+  const [first] = entries;
+  const description = messages.log.describeDiscarded(describeEntry(messages, first), first.index, count);
   return (
-    <td className={styles.discarded} style={{ width: column.width - GAP }} title={description} data-discarded={entry.index}>
+    <td className={styles.discarded} style={{ width: column.width - GAP }} title={description} data-discarded={first.index}>
       <span className="visually-hidden">{description}</span>
-      <CellSample cell={cell} chars={column.chars} />
-      {count > 1 && <small aria-hidden="true">+{count - 1}</small>}
+      <span className={styles.discardedIndexes} style={{ width: column.indexWidth }} aria-hidden="true">
+        {formatRange(range)}
+      </span>
+      {entries.map((entry) => (
+        <CellSample
+          key={entry.index}
+          cell={{ ...PLAIN_CELL, ...entry, isDoomed: true }}
+          chars={discardedChars(messages, discarded)}
+        />
+      ))}
+      {count > entries.length && <small aria-hidden="true">+{count - entries.length}</small>}
     </td>
   );
 }

@@ -3,7 +3,7 @@ import { m } from 'framer-motion';
 import { memo, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import { type LogCell as Cell, isLeaseRevoke } from '../../../view/index.ts';
+import { type LogCell as Cell, isLeaseRevoke, type MarkedCell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { columnCount } from '../../core/format/textWidth.ts';
 import { termHue } from '../../core/theme/termHue.ts';
@@ -15,6 +15,7 @@ import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
 import type { CellMotion } from './rowMotion.ts';
+import { CellSign, type SignPlace } from './StepMarks.tsx';
 
 const SLIDE_IN = { x: [16, 0], opacity: [0, 1] };
 /** Stays struck out for half of the time, then drops out of the row. */
@@ -46,10 +47,12 @@ interface LogCellProps {
   /** Highlighted because this entry, or something related to it, is selected or hovered anywhere on the page. */
   readonly highlighted: boolean;
   readonly selected: boolean;
-  /** The text of a stop names this entry. Its mark continues if the text also names the next one. */
+  /** A stop's text or a step names this entry. Its mark continues if the text also names the next one. */
   readonly mark?: 'continues' | 'ends' | undefined;
   /** The text names both this entry and the previous one. */
   readonly followsMark?: boolean | undefined;
+  /** The step at the playhead has read this cell. */
+  readonly stepMark?: (MarkedCell & { readonly place: SignPlace }) | undefined;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
   readonly motion: CellMotion | undefined;
@@ -61,7 +64,7 @@ interface LogCellProps {
 
 /** Has no event handlers: the grid handles events by delegation. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming, isDescribed } = props;
+  const { cell, member, name, highlighted, selected, tabbable, column, motion, isStreaming, isDescribed, stepMark } = props;
   const drawn = useDrawn();
   const messages = useMessages();
   const foldsEntries = column.foldsFrom !== undefined && (cell.term !== 0 || cell.compacted !== 'no');
@@ -94,10 +97,31 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
         />
       )}
       {isDescribed && !foldsEntries && <span className="visually-hidden">{describeCell(messages, name, cell, drawn)}</span>}
+      {stepMark && <StepMarkParts mark={stepMark} hasRoomForWord={column.chars > 0} />}
       {motion?.overwritten && <OverwrittenEntry key={-motion.overwritten.term} cell={motion.overwritten} chars={column.chars} />}
     </td>
   );
 }, rendersSame);
+
+interface StepMarkPartsProps {
+  readonly mark: NonNullable<LogCellProps['stepMark']>;
+  readonly hasRoomForWord: boolean;
+}
+
+function StepMarkParts({ mark, hasRoomForWord }: StepMarkPartsProps) {
+  const { steps, stage } = useMessages();
+  return (
+    <>
+      {mark.term === 0 && (
+        <span className={styles.missing} aria-hidden="true">
+          {hasRoomForWord && steps.none}
+        </span>
+      )}
+      {mark.sign && <CellSign sign={mark.sign.is} place={mark.place} />}
+      <span className="visually-hidden">{stage.comma + steps.mark(mark)}</span>
+    </>
+  );
+}
 
 type FoldButtonProps = Readonly<{ column: LogColumn; last: number; tabIndex: number }>;
 

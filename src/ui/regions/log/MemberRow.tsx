@@ -1,7 +1,7 @@
 /** One member's row of the replicated log: its name, its role, its commit index and its cells. */
 import type { ReactNode } from 'react';
 import type { Messages } from '../../../i18n/index.ts';
-import type { LogRow } from '../../../view/index.ts';
+import { type LogRow, type MarkedCell, markAt } from '../../../view/index.ts';
 import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSelection } from '../../core/hooks.ts';
@@ -19,10 +19,11 @@ import { LogCell } from './LogCell.tsx';
 import type { LogLayout } from './layout.ts';
 import styles from './MemberRow.module.css';
 import { commitX, useRowMotion } from './rowMotion.ts';
+import { signPlaceOf } from './StepMarks.tsx';
 
 export function MemberRow(props: MemberRowProps) {
   const { row, layout, walled, phone, tabbable, highlighted, selected, markers, animates, keyOffset, isStreaming } = props;
-  const { group, hasCommitIndexes, isDescribed } = props;
+  const { group, hasCommitIndexes, isDescribed, stepCells, order } = props;
   const messages = useMessages();
   const { selection } = useApp();
   const isThisMember = (item: Selectable | undefined) => item?.type === 'member' && item.member === row.member;
@@ -37,8 +38,11 @@ export function MemberRow(props: MemberRowProps) {
     return kind === 'put' ? [`entry ${index}`, `value ${key}=${value}`] : [`entry ${index}`];
   };
   const marks = useMarks(() => row.cells.flatMap(targetsOf));
-  const markedCells = row.cells.map((cell) => marks.some((mark) => targetsOf(cell).includes(mark)));
-  const markAt = (at: number) => (markedCells[at + 1] ? 'continues' : 'ends');
+  const stepMarks = row.cells.map(({ index }) => markAt(stepCells, row.member, index));
+  const markedCells = row.cells.map(
+    (cell, at) => stepMarks[at] !== undefined || marks.some((mark) => targetsOf(cell).includes(mark)),
+  );
+  const outlineAt = (at: number) => (markedCells[at + 1] ? 'continues' : 'ends');
   const markerX = !drawn.commit || row.commitIndex === undefined ? undefined : commitX(row.commitIndex, layout);
   const role = drawn.roles ? roleOf(row, messages.log) : '';
   const downLabel = row.commitIndex === undefined && row.membership !== 'joining' && messages.log.down(row.stopLabel);
@@ -89,6 +93,7 @@ export function MemberRow(props: MemberRowProps) {
       </td>
       {layout.columns.map((column, at) => {
         const cell = column.isFolded ? undefined : row.cells[at];
+        const stepMark = stepMarks[at];
         return (
           cell && (
             <LogCell
@@ -101,7 +106,8 @@ export function MemberRow(props: MemberRowProps) {
               column={column}
               tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
               highlighted={isHighlighted(highlighted, cell, column.foldsFrom)}
-              mark={markedCells[at] ? markAt(at) : undefined}
+              mark={markedCells[at] ? outlineAt(at) : undefined}
+              stepMark={stepMark && { ...stepMark, place: signPlaceOf(stepMark, order) }}
               followsMark={markedCells[at] && markedCells[at - 1]}
               selected={isSelected(selected, cell)}
               motion={motion.cells.find(({ index }) => index === cell.index)}
@@ -133,6 +139,10 @@ export interface MemberRowProps {
   readonly highlighted: Highlight;
   /** The selected entry. */
   readonly selected: Selectable | undefined;
+  /** The cells that the step at the playhead has read, in all rows. */
+  readonly stepCells: readonly MarkedCell[];
+  /** The members of all rows, from the top, if a sign can stand between two of them. */
+  readonly order: readonly number[];
   /** Positioned from the row's left edge, and read with its header. */
   readonly markers: ReactNode;
 }

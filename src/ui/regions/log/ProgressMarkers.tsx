@@ -1,91 +1,99 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
 
-import { useRef } from 'react';
 import { deepEqual, memberName } from '../../../base/index.ts';
+import type { PeerProgress } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
-import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
-import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
-import { describedFollower } from './describeRepair.ts';
 import { ProgressIcon } from './icons.tsx';
-import { boundaryAfter, type LogLayout } from './layout.ts';
+import { centreOf, type LogLayout } from './layout.ts';
 import styles from './Progress.module.css';
+import type { LogMarks } from './useLogMarks.ts';
 
 interface ProgressMarkersProps {
-  /** Ordinals; `selected` is 0 if no member is. */
+  /** Ordinals. */
   readonly leader: number;
   readonly member: number;
-  readonly selected: number;
   readonly layout: LogLayout;
+  /** `labelled` is nextIndex with its name and value, and `bare` only its marker, for rows without a gap between them. */
+  readonly form: 'both' | 'labelled' | 'bare';
+  /** After a retry, it also shows where nextIndex was. */
+  readonly showsJump: boolean;
 }
 
-const MARKERS = ['match', 'next'] as const;
+type Marker = 'match' | 'next';
 
-export function ProgressMarkers({ leader, member, selected, layout }: ProgressMarkersProps) {
-  const text = useMessages().progress;
-  const name = memberName(leader);
-  const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
-  const isDescribed = useFrame(({ members }) => {
-    const owner = members[leader - 1];
-    return owner !== undefined && describedFollower(owner, selected) === member;
-  });
-  const track = useRef<HTMLSpanElement>(null);
-  const isRevealed = useRef(false);
-  useAfterLayout(
-    track,
-    (element) => {
-      // The track is also resized with the columns, which must not undo the user's scrolling.
-      if (isDescribed && !isRevealed.current) revealRow(element);
-      isRevealed.current = isDescribed;
-    },
-    [isDescribed, progress === undefined],
+interface RowMarkersProps extends Pick<ProgressMarkersProps, 'member' | 'layout'> {
+  /** The leader of whom the user wants to see both markers in every row; 0 = none. */
+  readonly markedLeader: number;
+  readonly marks: LogMarks;
+}
+
+/** Unless the user has asked for all markers, only a follower that is being repaired has one. */
+export function RowMarkers({ member, layout, markedLeader, marks }: RowMarkersProps) {
+  if (markedLeader > 0) return <ProgressMarkers leader={markedLeader} member={member} layout={layout} form="both" showsJump />;
+  const mark = marks.nextIndexes.find((each) => each.member === member);
+  const form = marks.hasGaps ? 'labelled' : 'bare';
+  return (
+    mark && <ProgressMarkers leader={mark.leader} member={member} layout={layout} form={form} showsJump={mark.hasMoved === true} />
   );
+}
+
+function ProgressMarkers({ leader, member, layout, form, showsJump }: ProgressMarkersProps) {
+  const text = useMessages().progress;
+  const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
   if (progress === undefined) return undefined;
   const { match, next, state, repair } = progress;
-  const { first, last } = layout;
-  /** The centre of an index's column, or the edge beyond which it lies. */
-  const xOf = (index: number) => boundaryAfter(index - first + 0.5, layout);
+  const xOf = (index: number) => centreOf(index, layout);
   const span = (from: number, to: number) => ({ left: xOf(from), width: xOf(to) - xOf(from) });
-  /** Markers outside the visible range are listed at its edge, with their indexes. */
-  const outside = (markers: readonly (typeof MARKERS)[number][]) =>
-    markers.map((marker) => (
-      <span key={marker} className={styles.pair}>
-        <ProgressIcon marker={marker} />
-        {progress[marker]}
-      </span>
-    ));
+  const markers: readonly Marker[] = form === 'both' ? ['match', 'next'] : ['next'];
   // The label at the right edge would cover a dot in the last columns, so it lists that marker too.
-  const after = next > last ? MARKERS.filter((marker) => progress[marker] >= last - 1) : [];
+  const after = next > layout.last ? markers.filter((marker) => progress[marker] >= layout.last - 1) : [];
+  const before = markers.filter((marker) => progress[marker] < layout.first);
+  const inView = markers.filter((marker) => !before.includes(marker) && !after.includes(marker));
+  const hasJump = showsJump && repair?.step === 'retried';
   return (
     <>
-      <span className="visually-hidden">{text.markers(name, progress)}</span>
+      <span className="visually-hidden">{text.markers(memberName(leader), progress)}</span>
       <span
-        ref={track}
         className={styles.track}
-        style={{ width: xOf(last + 1) }}
+        style={{ width: xOf(layout.last + 1) }}
         aria-hidden="true"
+        data-form={form}
         data-match-index={match}
         data-next-index={next}
         data-progress-state={state}
       >
-        <span className={styles.matched} style={span(first - 1, match)} />
-        {repair?.step === 'retried' && <span className={styles.jump} style={span(next, repair.from)} />}
-        {MARKERS.filter((marker) => progress[marker] >= first && !after.includes(marker)).map((marker) => (
-          <span key={marker} className={styles.marker} style={{ left: xOf(progress[marker]) }}>
-            <ProgressIcon marker={marker} />
-          </span>
+        {form === 'both' && <span className={styles.matched} style={span(layout.first - 1, match)} />}
+        {hasJump && <span className={styles.jump} style={span(next, repair.from)} />}
+        {hasJump && repair.from <= layout.last && <MarkerAt marker="former" x={xOf(repair.from)} />}
+        {inView.map((marker) => (
+          <MarkerAt key={marker} marker={marker} x={xOf(progress[marker])} />
         ))}
-        <span className={styles.before} style={{ minWidth: xOf(first - 1) }}>
-          {outside(MARKERS.filter((marker) => progress[marker] < first))}
-        </span>
-        {after.length > 0 && <span className={styles.after}>{outside(after)} →</span>}
+        {form !== 'bare' && (
+          <span className={styles.before} style={{ minWidth: xOf(layout.first - 1) }}>
+            {form === 'labelled' ? <span className={styles.name}>nextIndex {next}</span> : listed(before, progress)}
+          </span>
+        )}
+        {form === 'both' && after.length > 0 && <span className={styles.after}>{listed(after, progress)} →</span>}
       </span>
     </>
   );
 }
 
-/** Scrolls a log that is too low for its rows to the row of these markers. */
-function revealRow(track: HTMLElement): void {
-  scrollToShow(track);
-  scrollToShow(track.closest('tr'));
+function MarkerAt({ marker, x }: { readonly marker: Marker | 'former'; readonly x: number }) {
+  return (
+    <span className={styles.marker} style={{ transform: `translateX(${x}px)` }} data-marker={marker}>
+      <ProgressIcon marker={marker} />
+    </span>
+  );
+}
+
+/** Markers outside the visible range are listed at its edge, with their indexes. */
+function listed(markers: readonly Marker[], progress: PeerProgress) {
+  return markers.map((marker) => (
+    <span key={marker} className={styles.pair}>
+      <ProgressIcon marker={marker} />
+      {progress[marker]}
+    </span>
+  ));
 }

@@ -12,15 +12,7 @@ import {
   useState,
 } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import {
-  committedTerm,
-  type Frame,
-  followedRange,
-  type IndexRange,
-  type LogRow,
-  markedLeader,
-  needsRepair,
-} from '../../../view/index.ts';
+import { committedTerm, type Frame, followedRange, type IndexRange, type LogRow, markedLeader } from '../../../view/index.ts';
 import { ViewHeader } from '../../components/ViewHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { startDrag, TOUCH_TOLERANCE } from '../../core/drag.ts';
@@ -37,15 +29,17 @@ import { BackToStore } from './BackToStore.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell, skipFolded } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
-import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
+import { HeaderNote, ProgressButton, useOffersProgress, ZoomButton } from './LogTools.tsx';
 import { boundaryAfter, CELL_PADDING, GAP } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
-import { ProgressCaption } from './ProgressCaption.tsx';
-import { ProgressMarkers } from './ProgressMarkers.tsx';
+import { ProgressLegend } from './ProgressLegend.tsx';
+import { RowMarkers } from './ProgressMarkers.tsx';
 import styles from './ReplicatedLog.module.css';
+import { ReplicaCount } from './StepMarks.tsx';
 import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
+import { useLogMarks, useRevealedRow } from './useLogMarks.ts';
 
 interface ReplicatedLogProps {
   /** Shows exactly these indexes, without controls, as in an exported image. */
@@ -59,11 +53,13 @@ interface ReplicatedLogProps {
   readonly form?: 'compact' | 'belowStage' | 'touch' | 'bare' | undefined;
   /** No text speaks of single entries. It folds internal ones, marks discarded ones, and has the commit indexes in Simple too. */
   readonly isFreePlay?: boolean;
+  /** A panel needs the room below it, so a step's marks get no gaps between the rows, and no count. */
+  readonly keepsHeight?: boolean;
 }
 
-export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = false }: ReplicatedLogProps) {
+export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = false, keepsHeight = false }: ReplicatedLogProps) {
   const messages = useMessages();
-  const { arrangement, selection, inspect, pageState } = useApp();
+  const { arrangement, selection, inspect } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
   const drawn = useDrawn();
@@ -71,8 +67,13 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
   const body = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
   const namedEntries = useNamed('entry');
-  // A text that names entries takes the log back from wherever the user has scrolled it.
-  useEffect(() => setScroll((own) => (namedEntries.length > 0 ? undefined : own)), [namedEntries]);
+  const marks = useLogMarks(keepsHeight);
+  // A text or a step that names entries takes the log back from wherever the user has scrolled it.
+  useEffect(
+    () => setScroll((own) => (namedEntries.length + marks.cells.length > 0 ? undefined : own)),
+    [namedEntries, marks.cells],
+  );
+  useRevealedRow(body, marks.focusedMember);
   const [isZoomed, setZoomed] = useState(false);
   const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
   const showsProgress = usePageState((page) => page.showsProgress);
@@ -94,6 +95,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
     isFreePlay,
     mayFold,
     selectedIndex: selected?.index ?? 0,
+    stepIndexes: marks.indexes,
     markedLeaderOf,
   });
   const columns = layout.columns.length;
@@ -105,9 +107,9 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
   const titleId = useId();
 
   const rows = grid.groups.flatMap((group) => group.rows);
+  const order = marks.hasGaps ? rows.map(({ member }) => member) : [];
   const overflows = end - Math.max(0, folded - 1) > columns;
   const hasScrollbar = range === undefined && (isOpen || (overflows && (hidesRelevant || isZoomed || scroll !== undefined)));
-  const zoomLabel = isZoomed ? messages.log.zoomOut : messages.log.zoomIn;
   const activeInGrid = activeCell(active, rows, grid);
   const tabbable = activeInGrid && skipFolded(activeInGrid, layout);
   const foldsFromAt = (index: number) => layout.columns[index - layout.first]?.foldsFrom;
@@ -251,7 +253,8 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
       data-first={grid.first}
       data-last={grid.last}
       data-form={form}
-      data-progress={showsProgress || undefined}
+      data-has-gaps={showsProgress || marks.hasGaps || undefined}
+      data-has-count={marks.hasGaps || undefined}
     >
       <ViewHeader className={styles.header} titleId={titleId} title={drawn.notes ? messages.log.title : messages.log.plainTitle}>
         {hasScrollbar ? (
@@ -265,34 +268,13 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
             onFollow={scroll === undefined ? undefined : () => setScroll(undefined)}
           />
         ) : (
-          <small className={styles.note}>{drawn.terms && drawn.notes && <span>{messages.log.cellNumber}</span>}</small>
+          <HeaderNote namesMarker={!offersProgress && !marks.hasGaps && marks.nextIndexes.length > 0} />
         )}
         {!hasScrollbar && grid.entriesAfter > 0 && (
           <small className={styles.offscreen}>{messages.log.moreEntries(grid.entriesAfter)}</small>
         )}
-        {range === undefined && drawn.panels && offersProgress && (
-          <button
-            type="button"
-            className={styles.progress}
-            aria-label={messages.log.progress}
-            title={messages.log.progress}
-            aria-pressed={showsProgress}
-            onClick={() => pageState.setState({ showsProgress: !showsProgress })}
-          >
-            nextIndex
-          </button>
-        )}
-        {range === undefined && drawn.panels && (
-          <button
-            type="button"
-            className={styles.zoom}
-            aria-label={zoomLabel}
-            title={zoomLabel}
-            onClick={() => setZoomed(!isZoomed)}
-          >
-            <ZoomIcon direction={isZoomed ? 'out' : 'in'} />
-          </button>
-        )}
+        {range === undefined && drawn.panels && offersProgress && <ProgressButton />}
+        {range === undefined && drawn.panels && <ZoomButton isZoomed={isZoomed} onChange={setZoomed} />}
       </ViewHeader>
       <div
         ref={body}
@@ -327,6 +309,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
             keyOffset={keyOffset}
             isStreaming={isStreaming}
             isDescribed={isDescribed}
+            stepCells={marks.cells}
           />
           <DrawnContext value={drawnInRows}>
             {grid.groups.map((group, at) => (
@@ -352,33 +335,22 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
                     tabbable={tabbable}
                     highlighted={highlighted}
                     selected={selected}
-                    markers={
-                      marked > 0 && (
-                        <ProgressMarkers leader={marked} member={row.member} selected={selectedMember} layout={layout} />
-                      )
-                    }
+                    stepCells={marks.cells}
+                    order={order}
+                    markers={<RowMarkers member={row.member} markedLeader={marked} marks={marks} layout={layout} />}
                   />
                 ))}
               </tbody>
             ))}
           </DrawnContext>
         </table>
+        {marks.hasGaps && <ReplicaCount count={marks.count} layout={layout} />}
       </div>
       {range === undefined && selected !== undefined && <BackToStore term={selected.term} index={selected.index} />}
-      {showsProgress && <ProgressCaption leader={marked} selected={selectedMember} />}
+      {showsProgress && <ProgressLegend leader={marked} />}
       {tip !== undefined && foldsFromAt(tip.index) === undefined && !isSimplified(drawn) && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );
-}
-
-/** Whether the markers have had a repair to show in this run, or have been used. Their button then stays. */
-function useOffersProgress(showsProgress: boolean): boolean {
-  const run = useRun();
-  const [offeredIn, setOfferedIn] = useState<typeof run | undefined>(undefined);
-  const { panels } = useDrawn();
-  const isUseful = useFrame((frame) => panels && needsRepair(frame)) || showsProgress;
-  if (isUseful && offeredIn !== run) setOfferedIn(run);
-  return offeredIn === run;
 }
 
 function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows: readonly LogRow[] }) {

@@ -38,11 +38,11 @@ export function LearnerIcon() {
   );
 }
 
-/** A leader's marker for a follower: a triangle for nextIndex, a dot for matchIndex. */
-export function ProgressIcon({ marker }: { readonly marker: 'next' | 'match' }) {
+/** A leader's marker for a follower: a triangle for nextIndex, a hollow one for its former value, a dot for matchIndex. */
+export function ProgressIcon({ marker }: { readonly marker: 'next' | 'former' | 'match' }) {
   return (
-    <svg className={styles.marker} viewBox="0 0 12 12" aria-hidden="true">
-      {marker === 'next' ? <path d="M6 1L11.5 11H0.5Z" /> : <circle cx={6} cy={6} r={4.4} />}
+    <svg className={styles.marker} viewBox="0 0 12 12" aria-hidden="true" data-is-hollow={marker === 'former' || undefined}>
+      {marker === 'match' ? <circle cx={6} cy={6} r={4.4} /> : <path d="M6 1L11.5 11H0.5Z" />}
     </svg>
   );
 }

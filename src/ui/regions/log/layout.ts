@@ -1,6 +1,7 @@
 /** Sizes the log's columns by importance: the entries that the headline names and the writes that matter show their commands. */
-import type { Messages } from '../../../i18n/index.ts';
+import { formatRange, type Messages } from '../../../i18n/index.ts';
 import {
+  type DiscardedEntries,
   discardedEntries,
   type EntryText,
   entriesAt,
@@ -36,6 +37,8 @@ const FOLD_COLUMN = 4.75;
 /** The space before the column of discarded entries, and for the count of further ones; em. */
 const DISCARDED_MARGIN = 0.75;
 const DISCARDED_COUNT = 2.2;
+/** The least width of that column, which its header needs; em. */
+const DISCARDED_HEADER = 6;
 /** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
 const MIN_CHARS = 5;
 const FAIR_CHARS = 13;
@@ -68,6 +71,8 @@ interface LogRequest {
   readonly windowOf: (columns: number) => IndexRange;
   /** 'exact' shows `range` and nothing else; 'texts' widens every column. */
   readonly mode?: 'auto' | 'exact' | 'texts';
+  /** No column is widened at the expense of these indexes. */
+  readonly marked?: readonly number[];
   /** Entries that were discarded until this time get no room. */
   readonly clearedAt?: number;
   /** Whether a recent no-op gets room for its name. */
@@ -101,7 +106,10 @@ export interface LogColumn {
   readonly isNamed?: boolean;
 }
 
-export type DiscardedColumn = Pick<LogColumn, 'width' | 'chars'>;
+export interface DiscardedColumn extends Pick<LogColumn, 'width'> {
+  /** The part of that width which the indexes take, px. */
+  readonly indexWidth: number;
+}
 
 export interface LogLayout extends IndexRange {
   readonly columns: readonly LogColumn[];
@@ -126,7 +134,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
   const { mode = 'auto', namesNoop = true, namesAnyKind = true, namesInternal = false, hasNotes = true, startUp = 0 } = request;
-  const { hasCommitColumn = true, hasDiscarded = false, runs = [] } = request;
+  const { hasCommitColumn = true, hasDiscarded = false, runs = [], marked = [] } = request;
   const range = { ...request.range, first: Math.max(startUp, request.range.first) };
   const windowOf = (columns: number): IndexRange => {
     const window = request.windowOf(columns);
@@ -166,7 +174,8 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const widen = (indexes: readonly number[], limit: number, keepsRange: boolean) => {
     const next = new Map([...wide, ...indexes.map((index) => [index, charsAt(index, limit)] as const)]);
     const window = windowWith(next, pitch);
-    if (keepsRange ? showsRange(window) : window !== undefined) wide = next;
+    const showsMarked = window !== undefined && marked.every((index) => covers(window, { first: index, last: index }));
+    if (keepsRange ? showsRange(window) : showsMarked) wide = next;
   };
   const inView = () => indexesOf(windowWith(wide, pitch) ?? windowOf(1));
 
@@ -217,9 +226,21 @@ function commitColumnWidth({ highestCommitIndex }: Frame, font: number): number 
 function discardedColumn(frame: Frame, messages: Messages, font: number, term: number, clearedAt = 0): DiscardedColumn | undefined {
   const all = frame.members.flatMap((member) => discardedEntries(frame, member, clearedAt) ?? []);
   if (all.length === 0) return undefined;
-  const chars = Math.max(MIN_CHARS, ...all.map(({ entry }) => columnCount(cellText(messages, entry, FAIR_CHARS))));
-  const extra = DISCARDED_MARGIN + (all.some(({ count }) => count > 1) ? DISCARDED_COUNT : 0);
-  return { width: textPitch(font, term, chars) + extra * font, chars };
+  const cellsWidth = (discarded: DiscardedEntries) => {
+    const { entries, count } = discarded;
+    const chars = discardedChars(messages, discarded);
+    const pitch = chars === 0 ? minPitch(font, term) : textPitch(font, term, chars);
+    return entries.length * pitch + (count > entries.length ? DISCARDED_COUNT * font : 0);
+  };
+  const indexWidth = Math.max(...all.map(({ range }) => formatRange(range).length)) * CHAR * font;
+  const width = (DISCARDED_MARGIN + SPACE) * font + indexWidth + Math.max(...all.map(cellsWidth));
+  return { width: Math.max(width, DISCARDED_HEADER * font), indexWidth };
+}
+
+/** The characters of a discarded entry's text. Two entries show only their terms. */
+export function discardedChars(messages: Messages, { entries }: DiscardedEntries): number {
+  const length = entries.length > 1 ? 0 : columnCount(cellText(messages, entries[0], FAIR_CHARS));
+  return length === 0 ? 0 : Math.max(MIN_CHARS, length);
 }
 
 /** Like `layoutLog`, in the largest type that loses none of its columns and texts. */
@@ -291,6 +312,11 @@ function indexesOf(range: IndexRange): number[] {
 /** The x after `count` columns, px from the row's left edge. A fraction reaches into the next column. */
 export function boundaryAfter(count: number, { cellsAt, columns }: LogLayout): number {
   return columns.reduce((x, { width }, at) => x + width * Math.max(0, Math.min(1, count - at)), cellsAt - GAP / 2);
+}
+
+/** The x of the centre of an index's column, or of the edge beyond which that lies; px from the row's left edge. */
+export function centreOf(index: number, layout: LogLayout): number {
+  return boundaryAfter(index - layout.first + 0.5, layout);
 }
 
 /** Every how many indexes the axis labels columns of this width, so that labels up to `last` stay apart. */

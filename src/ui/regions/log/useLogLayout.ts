@@ -52,6 +52,8 @@ interface LogOptions {
   readonly mayFold: boolean;
   /** The entry at this index is not folded; 0 = none is selected. */
   readonly selectedIndex: number;
+  /** The indexes that a step marks. They are unfolded, and kept in view. */
+  readonly stepIndexes: readonly number[];
   /** Finds the leader whose progress markers must fit. */
   readonly markedLeaderOf: (frame: Frame) => MemberFrame | undefined;
 }
@@ -74,7 +76,7 @@ export function useLogLayout(
   body: RefObject<HTMLElement | null>,
   options: LogOptions,
 ): LogLayoutState & { readonly isBusy: boolean } {
-  const { phone, range: exact, scroll, isZoomed, isEnlarged, isFreePlay, selectedIndex, markedLeaderOf } = options;
+  const { phone, range: exact, scroll, isZoomed, isEnlarged, isFreePlay, selectedIndex, stepIndexes, markedLeaderOf } = options;
   // The text of a lesson, a note or a challenge may name any entry.
   const isLesson = useActivity(({ type }) => type === 'lesson');
   const hasText = useArrangement(({ isStop, isIsolated, notes }) => isStop || notes.length > 0 || (isLesson && isIsolated));
@@ -93,7 +95,7 @@ export function useLogLayout(
       const scale = exact === undefined && !isEnlarged ? scaleOf(size) : 1;
       const box = { width: size.width, font: size.font * scale, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL };
       const marked = markedLeaderOf(frame);
-      const named = namedEntries.map(Number);
+      const named = [...namedEntries.map(Number), ...stepIndexes];
       const relevant = relevantRange(frame, exampleCalls, marked);
       const range = exact ?? { ...relevant, first: Math.min(relevant.first, ...named) };
       const windowOf = (columns: number) => {
@@ -103,13 +105,14 @@ export function useLogLayout(
           last: Math.min(range.last, scroll.index + (scroll.edge === 'first' ? columns - 1 : 0)),
         });
       };
-      const startUp = startUpEnd(frame);
+      const startUp = foldedStartUp(frame, stepIndexes);
       const folded = mayFold && (selectedIndex === 0 || selectedIndex > startUp) ? startUp : 0;
       // Scrolling counts columns, so it opens the runs.
       const foldsRuns = mayFold && isFreePlay && scroll === undefined;
       const layout = (isEnlarged ? layoutEnlargedLog : layoutLog)(frame, messages, box, {
         range,
         windowOf,
+        marked: scroll === undefined ? stepIndexes : [],
         mode: exact ? 'exact' : isZoomed || scroll?.opensFolds ? 'texts' : 'auto',
         startUp: folded,
         runs: foldsRuns ? internalRuns(frame, startUp, [selectedIndex, ...named, ...headlineIndexes(frame)]) : [],
@@ -139,6 +142,7 @@ export function useLogLayout(
       isFreePlay,
       mayFold,
       selectedIndex,
+      stepIndexes,
       markedLeaderOf,
       exampleCalls,
       messages,
@@ -149,6 +153,12 @@ export function useLogLayout(
   );
   const { selected, isBusy } = useSampledFrame(select, deepEqual);
   return { ...selected, isBusy };
+}
+
+/** The last of the start-up entries that one column stands for, which ends before any marked one; 0 = none. */
+function foldedStartUp(frame: Frame, marked: readonly number[]): number {
+  const end = Math.min(startUpEnd(frame), ...marked.map((index) => index - 1));
+  return end > 1 ? end : 0;
 }
 
 /** Measures the width of a row, and reads the smallest text size from the `--fs-0` token; px. */

@@ -71,7 +71,7 @@ export interface RunState {
   readonly annotations: RunAnnotations;
   /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
-  /** The step that `goToStep` has reached last. The playhead may have left it since: see `currentStep`. */
+  /** The step that was shown last, until playback goes on. The playhead may have left it since: see `currentStep`. */
   readonly step?: PlaybackStep | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
   readonly revision: number;
@@ -123,6 +123,8 @@ export interface RunPlayback {
    * `RunState.step`. Calls are queued, and the promise resolves when this one is done.
    */
   goToStep(direction: StepDirection): Promise<void>;
+  /** Like `seek`, and shows this step there, even if its events are a little earlier. */
+  showStep(step: PlaybackStep | undefined, time: number): void;
   /**
    * A step by the trace alone: to the next decision, or to the next heartbeat in an idle cluster; with 'row', to
    * the next trace row. In the past it steps through the recorded trace and also stops at user actions.

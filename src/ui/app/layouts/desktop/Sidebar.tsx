@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { type DesktopLayout, isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, usePageState } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
+import { useIsStepping } from '../../../core/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import { isTimeView, type TimeView } from '../../../core/views/viewIds.ts';
@@ -57,6 +58,8 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
 
 const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boolean }) {
   const showsProgress = usePageState((page) => page.showsProgress);
+  const hasPanelBelow = useArrangement(({ desktop }) => desktop.panels === 'below');
+  const isStepping = useIsStepping();
   const hasChanges = useArrangement((shown) => shown.hasChanges);
   const hasRoomToSpare = useArrangement(
     ({ isStop, maximized, desktop }) => desktop.column === 'largeLog' || maximized === 'view' || (isStop && !isEnlarged),
@@ -67,9 +70,14 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
       className={styles.log}
       data-maximizable="view"
       data-has-changes={hasChanges || undefined}
-      data-tall={showsProgress || undefined}
+      data-tall={showsProgress || (isStepping && !hasPanelBelow) || undefined}
     >
-      <ReplicatedLog isEnlarged={isEnlarged} form={hasRoomToSpare ? undefined : 'compact'} isFreePlay={hasChanges} />
+      <ReplicatedLog
+        isEnlarged={isEnlarged}
+        form={hasRoomToSpare ? undefined : 'compact'}
+        isFreePlay={hasChanges}
+        keepsHeight={hasPanelBelow}
+      />
     </Area>
   );
 });

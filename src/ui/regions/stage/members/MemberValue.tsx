@@ -44,7 +44,7 @@ export function MemberValue({ view, layout, rim }: MemberPlaceProps) {
       {view.miniLog && (
         <g transform={`translate(0 ${round(rim)})`}>
           <rect className={styles.card} x={round(-width / 2)} width={round(width)} height={height} rx={5} />
-          <MiniLog log={view.miniLog} sizes={layout} />
+          <MiniLog member={view.ordinal} log={view.miniLog} sizes={layout} />
         </g>
       )}
       {value && <ValueBox value={value} layout={layout} top={rim + logHeight} isMarked={marks.length > 0} />}

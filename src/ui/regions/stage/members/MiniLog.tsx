@@ -1,26 +1,30 @@
 /** The end of a member's log: a few cells with their terms, filled as in the Raft log, their indexes, and the commit bar. */
 import type { CSSProperties } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import type { MiniCell } from '../../../../view/index.ts';
+import { type MiniCell, markAt } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useAnimatesChanges, useIsChangeAnimated } from '../../../core/useAnimatesChanges.ts';
+import { useStepMarks } from '../../../core/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { useHighlight } from '../../log/highlight.ts';
+import { SignShape } from '../../log/StepMarks.tsx';
 import type { MemberSizes } from '../geometry/layoutTypes.ts';
 import { indexRowHeight, MINI_LOG_PADDING, miniCellHeight, noteFontSize } from '../geometry/memberBounds.ts';
 import { MINI_CELL_GAP as GAP, lastIndexText } from '../geometry/miniLogColumns.ts';
 import { round } from '../geometry/svgPaths.ts';
+import { MarkOutline } from './MarkOutline.tsx';
 import styles from './MiniLog.module.css';
 import type { MiniLogView } from './memberView.ts';
 
 interface MiniLogProps {
+  readonly member: number;
   readonly log: MiniLogView;
   readonly sizes: MemberSizes;
 }
 
 /** The origin is the middle of its upper edge. */
-export function MiniLog({ log, sizes }: MiniLogProps) {
+export function MiniLog({ member, log, sizes }: MiniLogProps) {
   const { cells, columns, commitIndex, committedCells } = log;
   const highlighted = useHighlight();
   const animates = useAnimatesChanges();
@@ -49,8 +53,32 @@ export function MiniLog({ log, sizes }: MiniLogProps) {
       {commitIndex !== undefined && committedCells !== undefined && (
         <CommitBar commitIndex={commitIndex} x={committedCells * pitch - GAP} pitch={pitch} height={height} animates={animates} />
       )}
+      <StepMarks member={member} cells={cells} pitch={pitch} height={height} />
     </g>
   );
+}
+
+type StepMarksProps = Readonly<Record<'member' | 'pitch' | 'height', number> & { cells: readonly MiniCell[] }>;
+
+/** The marks of the step at the playhead, as in the Raft log. */
+function StepMarks({ member, cells, pitch, height }: StepMarksProps) {
+  const marks = useStepMarks();
+  const width = pitch - GAP;
+  return cells.map(({ index, fill }, i) => {
+    const mark = fill === 'omitted' ? undefined : markAt(marks.cells, member, index);
+    return (
+      mark && (
+        <g key={index} transform={`translate(${round(i * pitch)} 0)`} className={styles.mark} data-marked-index={index}>
+          <MarkOutline x={1} y={1} width={width - 2} height={height - 2} rx={2} />
+          {mark.sign && (
+            <g transform={`translate(${round(width + 1)} ${height - 1}) scale(${round(height / 28)})`}>
+              <SignShape sign={mark.sign.is} />
+            </g>
+          )}
+        </g>
+      )
+    );
+  });
 }
 
 function IndexRow({ log: { cells, columns } }: Pick<MiniLogProps, 'log'>) {
@@ -66,7 +94,7 @@ function IndexRow({ log: { cells, columns } }: Pick<MiniLogProps, 'log'>) {
   );
 }
 
-function LastIndex({ log: { lastIndex, columns }, sizes }: MiniLogProps) {
+function LastIndex({ log: { lastIndex, columns }, sizes }: Omit<MiniLogProps, 'member'>) {
   return (
     <text
       className={styles.indexes}

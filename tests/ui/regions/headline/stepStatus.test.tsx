@@ -50,13 +50,13 @@ it.each([
   ['a timeout', ['fault isolate 3', 'put a 1 --endpoints=n3:2379 --command-timeout=100ms']],
   ['a put whose large line names its client', ['watch a', 'put a 1']],
   ['a lock, whose calls have the same result', ['lock m']],
-])('the last step of %s has the normal small line', async (_name, lines) => {
-  const { explanation, reason, isStepCaption } = (await statusesAtResults(...lines)).at(-1) ?? {};
-  expect(reason).toBe(explanation && formatHeadline(ENGLISH, explanation).reason);
-  expect(isStepCaption).toBe(false);
+])('the last step of %s has the story’s lines, which state that result', async (_name, lines) => {
+  const { explanation, statement, reason } = (await statusesAtResults(...lines)).at(-1) ?? {};
+  expect({ statement, reason }).toEqual(explanation && formatHeadline(ENGLISH, explanation));
 });
 
-it('a result that the large line does not state keeps its caption', async () => {
+it('a result that the story does not state has its own large line', async () => {
   const [leaseGrant] = await statusesAtResults('lock m');
-  expect(leaseGrant).toMatchObject({ isStepCaption: true, explanation: { activity: { type: 'command' } } });
+  expect(leaseGrant).toMatchObject({ step: { subject: { type: 'event' } }, explanation: { activity: { type: 'command' } } });
+  expect(leaseGrant?.statement).toMatch(/lease/i);
 });

@@ -1,0 +1,38 @@
+/** The step at the playhead, and its marks, as far as the page may show them. */
+import { deepEqual } from '../../base/index.ts';
+import { NO_STEP_MARKS, type PlaybackStep, type StepMarks, stepMarksOf, withoutVerdicts } from '../../view/index.ts';
+import { currentStep } from '../../workers/index.ts';
+import { useDisclosure } from './disclosureContext.tsx';
+import { useArrangement, useFrame, useRun, useRunState } from './hooks.ts';
+
+/** A stop or a note has its own text and marks, and a step's reasons could answer an exercise. */
+export function useShowsSteps(): boolean {
+  const { explanations } = useDisclosure();
+  return useArrangement(({ isStop, notes }) => !isStop && notes.length === 0) && explanations;
+}
+
+/** The user has stepped, and has not played on since. */
+export function useIsStepping(): boolean {
+  const showsSteps = useShowsSteps();
+  return useRunState(({ step }) => showsSteps && step !== undefined);
+}
+
+/** Undefined between steps, and once the user has acted. */
+export function useStep(): PlaybackStep | undefined {
+  const run = useRun();
+  const showsSteps = useShowsSteps();
+  return useRunState((state) => {
+    const hasActed = state.atLive && state.waiting.length > 0;
+    return showsSteps && !hasActed ? currentStep(state, run.timedFrame().time) : undefined;
+  });
+}
+
+export function useStepMarks(): StepMarks {
+  const step = useStep();
+  const { switches } = useDisclosure();
+  return useFrame((frame) => {
+    if (step === undefined) return NO_STEP_MARKS;
+    const marks = stepMarksOf(step, frame);
+    return switches ? marks : withoutVerdicts(marks);
+  }, deepEqual);
+}

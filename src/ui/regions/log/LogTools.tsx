@@ -1,0 +1,64 @@
+/** The note and the buttons in the log's header. */
+import { useState } from 'react';
+import { needsRepair } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, usePageState, useRun } from '../../core/hooks.ts';
+import { useDrawn } from '../../core/views/drawnContext.ts';
+import { ProgressIcon, ZoomIcon } from './icons.tsx';
+import styles from './ReplicatedLog.module.css';
+
+/** @param namesMarker a nextIndex is drawn, and nothing else says what its marker means */
+export function HeaderNote({ namesMarker }: { readonly namesMarker: boolean }) {
+  const { log } = useMessages();
+  const { terms, notes } = useDrawn();
+  return (
+    <small className={styles.note}>
+      {namesMarker ? (
+        <span>
+          <ProgressIcon marker="next" /> nextIndex
+        </span>
+      ) : (
+        terms && notes && <span>{log.cellNumber}</span>
+      )}
+    </small>
+  );
+}
+
+/** Whether the markers have had a repair to show in this run, or have been used. Their button then stays. */
+export function useOffersProgress(showsProgress: boolean): boolean {
+  const run = useRun();
+  const [offeredIn, setOfferedIn] = useState<typeof run | undefined>(undefined);
+  const { panels } = useDrawn();
+  const isUseful = useFrame((frame) => panels && needsRepair(frame)) || showsProgress;
+  if (isUseful && offeredIn !== run) setOfferedIn(run);
+  return offeredIn === run;
+}
+
+export function ProgressButton() {
+  const { log } = useMessages();
+  const { pageState } = useApp();
+  const showsProgress = usePageState((page) => page.showsProgress);
+  return (
+    <button
+      type="button"
+      className={styles.progress}
+      aria-label={log.progress}
+      title={log.progress}
+      aria-pressed={showsProgress}
+      onClick={() => pageState.setState({ showsProgress: !showsProgress })}
+    >
+      <ProgressIcon marker="next" />
+      nextIndex
+    </button>
+  );
+}
+
+export function ZoomButton({ isZoomed, onChange }: { readonly isZoomed: boolean; readonly onChange: (isZoomed: boolean) => void }) {
+  const { log } = useMessages();
+  const label = isZoomed ? log.zoomOut : log.zoomIn;
+  return (
+    <button type="button" className={styles.zoom} aria-label={label} title={label} onClick={() => onChange(!isZoomed)}>
+      <ZoomIcon direction={isZoomed ? 'out' : 'in'} />
+    </button>
+  );
+}

@@ -1,0 +1,56 @@
+/** The sign at a cell that a step has compared, and the count of an entry's replicas below the log. */
+import type { CSSProperties } from 'react';
+import type { CountMark, MarkedCell } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { centreOf, type LogLayout } from './layout.ts';
+import styles from './StepMarks.module.css';
+
+export type Sign = NonNullable<MarkedCell['sign']>['is'];
+
+/** `above` and `below` lie between the two compared cells. */
+export type SignPlace = 'above' | 'below' | 'corner';
+
+const SIGN_PATHS: Readonly<Record<Sign, string>> = {
+  equal: 'M-4.5 -2H4.5M-4.5 2H4.5',
+  different: 'M-4.5 -2H4.5M-4.5 2H4.5M2.5 -5.5L-2.5 5.5',
+  granted: 'M-4.5 0.5L-1.5 3.5L4.5 -3.5',
+  refused: 'M-3.6 -3.6L3.6 3.6M3.6 -3.6L-3.6 3.6',
+};
+
+/** A disc of radius 10 around the origin. */
+export function SignShape({ sign }: { readonly sign: Sign }) {
+  return (
+    <g className={styles.shape} data-sign={sign}>
+      <circle r={9.5} />
+      <path d={SIGN_PATHS[sign]} />
+    </g>
+  );
+}
+
+export function CellSign({ sign, place }: { readonly sign: Sign; readonly place: SignPlace }) {
+  return (
+    <svg className={styles.sign} viewBox="-10 -10 20 20" aria-hidden="true" data-place={place}>
+      <SignShape sign={sign} />
+    </svg>
+  );
+}
+
+/** @param members the ordinals of the log's rows, from the top */
+export function signPlaceOf({ member, index, sign }: MarkedCell, members: readonly number[]): SignPlace {
+  if (sign?.other.index !== index) return 'corner';
+  const row = members.indexOf(member);
+  if (members[row - 1] === sign.other.member) return 'above';
+  return members[row + 1] === sign.other.member ? 'below' : 'corner';
+}
+
+/** Keeps its line without a count. */
+export function ReplicaCount({ count, layout }: { readonly count: CountMark | undefined; readonly layout: LogLayout }) {
+  const { steps } = useMessages();
+  // CSSProperties omits custom properties.
+  const style = count && ({ '--x': `${centreOf(count.index, layout)}px` } as CSSProperties);
+  return (
+    <p className={styles.count} style={style} data-count={count?.index} data-is-earlier-term={count?.isEarlierTerm || undefined}>
+      {count && <b>{steps.count(count)}</b>}
+    </p>
+  );
+}

@@ -1,0 +1,90 @@
+/** Finds the step that stands for a phase of a request or an election, whatever else happens at that time. */
+import { type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
+import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
+import type { RowPhase } from '../phases/phaseRow.ts';
+import type { IndexRange } from '../rules/decision.ts';
+import type { AnyRule } from '../rules/ruleTable.ts';
+import { ruleUseIn } from '../rules/uses.ts';
+import { stepOf } from './findStep.ts';
+import type { PlaybackStep, StepDecision } from './step.ts';
+import { MAX_SPREAD, type StepItem, stepContents } from './stepContents.ts';
+
+/** A phase, and what tells its decisions from those of other operations. Numbers that do not apply are 0. */
+export interface PhaseTarget {
+  readonly phase: OperationPhase;
+  readonly from: SimTime;
+  readonly until: SimTime;
+  /** The steps of the phase's events are before this time. */
+  readonly searchEnd: SimTime;
+  /** The member that the client has asked, or the candidate. */
+  readonly member: number;
+  readonly call: number;
+  /** The entry of a write, and the leader that has appended it. */
+  readonly index: number;
+  readonly leader: number;
+}
+
+/** Only this much of a phase that is stuck is searched. */
+const MAX_SEARCH = 10 * SECOND;
+
+export function phaseTargetOf(operation: TrackedOperation, { phase, from = 0, until: end }: RowPhase, live: SimTime): PhaseTarget {
+  const until = Math.min(Math.max(from, end ?? live), from + MAX_SEARCH);
+  const times = { phase, from, until, searchEnd: Math.min(live, until + MAX_SPREAD + 1) };
+  const request = operation.type === 'election' ? undefined : operation;
+  const { index = 0, leader = 0 } = request?.entry ?? {};
+  return { ...times, member: operation.member, call: request?.call.id ?? 0, index, leader };
+}
+
+const CAMPAIGN: readonly AnyRule[] = ['followerTimeout', 'candidateTimeout', 'startElection'];
+/** Each request for a vote meets one of these first. */
+const VOTE: readonly AnyRule[] = ['voteTerm', 'checkQuorum'];
+
+type Matcher = (item: StepItem, target: PhaseTarget) => boolean;
+
+function decides(test: (decision: StepDecision, target: PhaseTarget) => boolean): Matcher {
+  return ({ decision }, target) => decision !== undefined && test(decision, target);
+}
+
+const includes = (range: IndexRange | undefined, index: number): boolean =>
+  range !== undefined && range.first <= index && index <= range.last;
+
+const sends: Matcher = ({ event }, { call }) =>
+  event.kind === 'action' && event.action.type === 'call' && event.action.call === call;
+const ends: Matcher = ({ event }, { call }) => event.kind === 'end' && event.call === call;
+const forwards = decides(({ use, member }, target) => use.rule === 'forwarding' && member === target.member);
+const proposes = decides(({ use }, { index }) => use.rule === 'clientCommand' && includes(use.entries, index));
+const stores = decides(
+  (each, { index, leader }) => each.from === leader && includes(ruleUseIn(each, 'appendNew')?.appended, index),
+);
+const commits = decides(({ use }, { index }) => use.rule === 'leaderCommit' && use.before < index && index <= use.after);
+const takesRead = decides(({ use }) => use.rule === 'readIndex' && use.step !== 'known');
+const confirmsRead = decides(({ use }) => use.rule === 'readIndex' && use.step === 'confirmed');
+const campaigns = decides(
+  ({ member, uses }, target) => member === target.member && uses.some(({ rule }) => CAMPAIGN.includes(rule)),
+);
+const votes = decides(({ from, uses }, { member }) => from === member && uses.some(({ rule }) => VOTE.includes(rule)));
+const wins = decides(({ use, member }, target) => use.rule === 'winElection' && member === target.member);
+
+/** The steps that can stand for each phase, the most telling first. A phase that is stuck lacks the first. */
+const MATCHERS: Readonly<Record<OperationPhase, readonly Matcher[]>> = {
+  asked: [forwards, sends],
+  replicating: [stores, proposes],
+  committed: [commits],
+  answered: [ends],
+  confirmingRead: [confirmsRead, takesRead],
+  reading: [ends],
+  timeout: [campaigns],
+  preVote: [votes, campaigns],
+  vote: [votes, campaigns],
+  leader: [wins],
+};
+
+export function phaseStep(log: EventLog, target: PhaseTarget): PlaybackStep | undefined {
+  const steps = [...stepContents(log, target.from, target.searchEnd)].filter(([at]) => at < target.searchEnd);
+  for (const matches of MATCHERS[target.phase]) {
+    const isWanted = (item: StepItem) => item.event.at >= target.from && item.event.at <= target.until && matches(item, target);
+    const found = steps.find(([, items]) => items.some(isWanted));
+    if (found !== undefined) return stepOf(log, found, isWanted);
+  }
+  return undefined;
+}

@@ -1,0 +1,138 @@
+/** Derives the marks of a step: the cells of the logs that its decisions have compared. */
+import type { LogPosition } from '../../sim/index.ts';
+import { highestTermLeader } from '../facts/leader.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { tallyOf, type VoterCount } from '../frame/quorum.ts';
+import type { RuleUseOf } from '../rules/decision.ts';
+import { countedMembers, ruleUseIn } from '../rules/uses.ts';
+import { fillAt } from '../selectors/logGrid.ts';
+import type { PlaybackStep, StepDecision } from './step.ts';
+
+export interface MarkedCell {
+  readonly member: number;
+  readonly index: number;
+  /** 0: the member has no entry there. Undefined: the decision has not read the term. */
+  readonly term: number | undefined;
+  /** On the deciding member's cell: the result of comparing it with the cell of `other`. */
+  readonly sign?: { readonly is: 'equal' | 'different' | 'granted' | 'refused'; readonly other: Omit<MarkedCell, 'sign'> };
+}
+
+/** The replicas of an entry that a leader has counted. */
+export interface CountMark {
+  readonly index: number;
+  readonly counts: readonly VoterCount[];
+  readonly isEarlierTerm: boolean;
+}
+
+/** A leader's nextIndex for a follower. */
+export interface NextIndexMark {
+  readonly leader: number;
+  readonly member: number;
+  readonly index: number;
+  /** The leader has lowered it in this step. */
+  readonly hasMoved?: true;
+}
+
+export interface StepMarks {
+  readonly cells: readonly MarkedCell[];
+  readonly count: CountMark | undefined;
+  readonly nextIndexes: readonly NextIndexMark[];
+}
+
+export const NO_STEP_MARKS: StepMarks = { cells: [], count: undefined, nextIndexes: [] };
+
+/** A step waits for the last copy of a broadcast. A cell that has changed meanwhile is not marked. */
+export function stepMarksOf({ decided }: PlaybackStep, frame: Frame): StepMarks {
+  const cells = decided.flatMap(cellsOf).filter((cell) => isAsRead(cell, frame));
+  const signedFirst = cells.toSorted((a, b) => Number(b.sign !== undefined) - Number(a.sign !== undefined));
+  const [count] = decided.flatMap(({ use }) => (use.rule === 'leaderCommit' ? countOf(use) : []));
+  return {
+    cells: signedFirst.filter((cell) => cell === markAt(signedFirst, cell.member, cell.index)),
+    count,
+    nextIndexes: decided.flatMap((decision) => nextIndexesOf(decision, frame)),
+  };
+}
+
+export function markAt(cells: readonly MarkedCell[], member: number, index: number): MarkedCell | undefined {
+  return cells.find((cell) => cell.member === member && cell.index === index);
+}
+
+/** Leaves out whatever says if a comparison should have led to the decision. */
+export function withoutVerdicts({ cells, count, nextIndexes }: StepMarks): StepMarks {
+  return {
+    cells: cells.map(({ member, index, term }) => ({ member, index, term })),
+    count: count && { ...count, isEarlierTerm: false },
+    nextIndexes,
+  };
+}
+
+function isAsRead({ member, index, term }: MarkedCell, { members }: Frame): boolean {
+  const holder = members[member - 1];
+  if (holder === undefined || index < 1) return false;
+  if (term === 0) return logEnd(holder.log) < index;
+  return fillAt(holder, index) !== undefined && (term === undefined || logTerm(holder.log, index) === term);
+}
+
+function cellsOf(decision: StepDecision): readonly MarkedCell[] {
+  const { member, from, use } = decision;
+  const check = ruleUseIn(decision, 'appendPrev');
+  switch (use.rule) {
+    case 'voteUpToDate':
+      return compared({ member, ...use.ownLast }, { member: from, ...use.candidateLast }, use.isGranted ? 'granted' : 'refused');
+    case 'appendPrev':
+    case 'appendConflict':
+    case 'appendNew': {
+      if (check === undefined) return [];
+      const { prev, ownTerm = 0 } = check;
+      const is = ownTerm === prev.term ? 'equal' : 'different';
+      return compared({ member, index: prev.index, term: ownTerm }, { member: from, ...prev }, is);
+    }
+    case 'leaderCommit': {
+      const entry = countedEntry(use);
+      return countedMembers(use, entry.index).map((counted) => ({ member: counted, ...entry }));
+    }
+    case 'appendCommit':
+      return [{ member, index: use.after, term: undefined }];
+    case 'clientCommand':
+      return [{ member, index: use.entries.last, term: use.term }];
+    default:
+      return [];
+  }
+}
+
+function compared(own: MarkedCell, other: MarkedCell, is: NonNullable<MarkedCell['sign']>['is']): readonly MarkedCell[] {
+  return [{ ...own, sign: { is, other } }, other];
+}
+
+/** The entry that the leader commits, or else the one that it does not. Only a switch commits another than the quorum's last. */
+export function countedEntry({ quorumAt, before, after }: RuleUseOf<'leaderCommit'>): Pick<MarkedCell, keyof LogPosition> {
+  return after > before && after !== quorumAt.index ? { index: after, term: undefined } : quorumAt;
+}
+
+export function countOf(use: RuleUseOf<'leaderCommit'>): CountMark {
+  const { index, term = use.currentTerm } = countedEntry(use);
+  const { counts } = tallyOf(use.config, countedMembers(use, index));
+  return { index, counts, isEarlierTerm: term < use.currentTerm };
+}
+
+/** The nextIndex that a decision has lowered, or from which the leader has sent what the follower rejects or overwrites with. */
+function nextIndexesOf({ member, from, use }: StepDecision, frame: Frame): readonly NextIndexMark[] {
+  if (use.rule === 'appendFailed')
+    return nextIndexAt(frame.members[member - 1], use.follower).map((mark) => ({ ...mark, hasMoved: true }));
+  return use.rule === 'appendPrev' || use.rule === 'appendConflict' ? nextIndexAt(frame.members[from - 1], member) : [];
+}
+
+function nextIndexAt(leader: MemberFrame | undefined, member: number): readonly NextIndexMark[] {
+  const index = leader?.progress[member - 1]?.next;
+  return leader === undefined || index === undefined ? [] : [{ leader: leader.ordinal, member, index }];
+}
+
+/** The running followers that have rejected an AppendEntries, until the leader knows that their logs match. */
+export function followersUnderRepair(frame: Frame): readonly NextIndexMark[] {
+  const leader = highestTermLeader(frame);
+  return frame.members.flatMap(({ ordinal, health }) => {
+    const repair = leader?.progress[ordinal - 1]?.repair;
+    return health === 'up' && repair !== undefined && repair.step !== 'matched' ? nextIndexAt(leader, ordinal) : [];
+  });
+}

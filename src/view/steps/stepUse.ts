@@ -1,0 +1,111 @@
+/** Chooses the decisions that are steps, and tells which of them one sentence can describe. */
+import { tallyOf } from '../frame/quorum.ts';
+import { brokenUse } from '../rules/brokenUse.ts';
+import type { Decision, RuleUse, RuleUseOf } from '../rules/decision.ts';
+import { mainUse } from '../rules/importance.ts';
+import type { AnyRule } from '../rules/ruleTable.ts';
+import { countedMembers, ruleUseIn } from '../rules/uses.ts';
+
+/** These only accompany another rule, or ignore a message that no longer matters. */
+const DETAILS = [
+  'apply',
+  'belowCommit',
+  'ignoredOldVote',
+  'noOp',
+  'persistedCommit',
+  'preVote',
+  'rejectionHints',
+  'sendBeforeFsync',
+  'staleMessage',
+  'wholeSnapshot',
+] as const satisfies readonly AnyRule[];
+
+/** The rules that a step can be about. */
+export type StepRule = Exclude<AnyRule, (typeof DETAILS)[number]>;
+export type StepUse = RuleUseOf<StepRule>;
+
+function isStepUse(use: RuleUse | undefined): use is StepUse {
+  return use !== undefined && !DETAILS.some((rule) => rule === use.rule);
+}
+
+/** The use that makes a decision a step, wherever it occurs. A switch's wrong decision is always one. */
+export function notableUse(decision: Decision): StepUse | undefined {
+  const uses = decision.uses.filter((use) => use.outcome === 'decided' && isStepUse(use) && isNotable(use, decision));
+  return [mainUse({ ...decision, uses }), brokenUse(decision)].find(isStepUse);
+}
+
+/** The use of a decision that is a step only in some situations, such as a heartbeat of an idle cluster. */
+export function routineUse(decision: Decision): StepUse | undefined {
+  return [mainUse({ ...decision, uses: decision.uses.filter(isStepUse) })].find(isStepUse);
+}
+
+/** Routine traffic, and responses that are only counted, decide nothing. */
+function isNotable(use: StepUse, decision: Decision): boolean {
+  switch (use.rule) {
+    case 'persist':
+    case 'heartbeat':
+    case 'separateHeartbeats':
+    case 'appendSucceeded':
+      return false;
+    case 'startElection':
+      return !decision.uses.some(({ rule }) => rule === 'followerTimeout' || rule === 'candidateTimeout' || rule === 'transfer');
+    case 'winElection':
+      return use.isWon;
+    case 'appendPrev':
+      return !use.isAccepted;
+    case 'appendNew':
+      return use.appended !== undefined;
+    case 'appendTerm':
+      return use.isAnswered;
+    case 'leaderCommit':
+      return use.after > use.before || completesQuorum(use, decision);
+    case 'checkQuorum':
+      return use.step !== 'checked' || !use.hasQuorum;
+    default:
+      return true;
+  }
+}
+
+/** Whether this acknowledgement is the one with which a quorum has the entry. Later ones repeat the same verdict. */
+function completesQuorum(use: RuleUseOf<'leaderCommit'>, decision: Decision): boolean {
+  const ack = ruleUseIn(decision, 'appendSucceeded');
+  const { index } = use.quorumAt;
+  if (ack === undefined || ack.before >= index) return false;
+  const others = countedMembers(use, index).filter((member) => member !== ack.follower);
+  return !tallyOf(use.config, others).isMet;
+}
+
+/** Is equal for the decisions that have the same large line, apart from their members' names. */
+export function likenessOf(use: StepUse, { member }: Decision): readonly unknown[] {
+  switch (use.rule) {
+    case 'voteUpToDate':
+      return [use.candidate, use.isGranted, use.isPreVote];
+    case 'voteOnce':
+      return [use.candidate, use.votedFor, use.votedFor === member];
+    case 'voteTerm':
+    case 'appendTerm':
+      return [use.term, use.outcome];
+    case 'appendPrev':
+      return [use.prev, use.isAccepted, use.ownTerm === undefined];
+    case 'appendConflict':
+      return [use.removed];
+    case 'appendNew':
+      return [use.appended];
+    case 'appendCommit':
+      return [use.after];
+    case 'higherTerm':
+      return [use.term, use.role === 'StateFollower', use.staysLeader];
+    case 'checkQuorum':
+      return use.step === 'voteIgnored' ? [use.candidate, use.leader === member] : [member];
+    case 'configAtApply':
+      return use.step === 'applied' ? [use.index] : [member];
+    case 'separateHeartbeats':
+      return [use.step];
+    case 'leaderKnown':
+    case 'leaderFound':
+    case 'persist':
+      return [use];
+    default:
+      return [use, member];
+  }
+}
