@@ -93,7 +93,7 @@ function byInstructiveness(items: readonly StepItem[]): StepDecision[] {
 }
 
 function firstOfEachMember<Each extends Decision>(decisions: readonly Each[]): Each[] {
-  return decisions.filter((decision) => decision === decisions.find(({ member }) => member === decision.member));
+  return decisions.filter((decision, i) => i === decisions.findIndex(({ member }) => member === decision.member));
 }
 
 /** An ordinary fsync is no step of its own, so the Rules panel shows it at the next one. */

@@ -43,8 +43,9 @@ export interface StepMarks {
 export const NO_STEP_MARKS: StepMarks = { cells: [], count: undefined, nextIndexes: [] };
 
 /** A step waits for the last copy of a broadcast. A cell that has changed meanwhile is not marked. */
-export function stepMarksOf({ decided }: PlaybackStep, frame: Frame): StepMarks {
-  const cells = decided.flatMap(cellsOf).filter((cell) => isAsRead(cell, frame));
+export function stepMarksOf({ decided, subject }: PlaybackStep, frame: Frame): StepMarks {
+  const named = subject.type === 'decision' ? subject.alike.flatMap(namedCellsOf) : [];
+  const cells = [...decided.flatMap(cellsOf), ...named].filter((cell) => isAsRead(cell, frame));
   const signedFirst = cells.toSorted((a, b) => Number(b.sign !== undefined) - Number(a.sign !== undefined));
   const [count] = decided.flatMap(({ use }) => (use.rule === 'leaderCommit' ? countOf(use) : []));
   return {
@@ -92,13 +93,15 @@ function cellsOf(decision: StepDecision): readonly MarkedCell[] {
       const entry = countedEntry(use);
       return countedMembers(use, entry.index).map((counted) => ({ member: counted, ...entry }));
     }
-    case 'appendCommit':
-      return [{ member, index: use.after, term: undefined }];
-    case 'clientCommand':
-      return [{ member, index: use.entries.last, term: use.term }];
     default:
       return [];
   }
+}
+
+/** The entry that the words name, for the decisions that compare none. Without those words, its mark would say nothing. */
+function namedCellsOf({ member, use }: StepDecision): readonly MarkedCell[] {
+  if (use.rule === 'appendCommit') return [{ member, index: use.after, term: undefined }];
+  return use.rule === 'clientCommand' ? [{ member, index: use.entries.last, term: use.term }] : [];
 }
 
 function compared(own: MarkedCell, other: MarkedCell, is: NonNullable<MarkedCell['sign']>['is']): readonly MarkedCell[] {

@@ -73,6 +73,7 @@ async function stepUntil(run: Run, isDone: (steps: readonly PlaybackStep[]) => b
     if (subject.type !== 'decision') continue;
     // The Rules panel has the decision of each member that the lines name, and begins with one of them.
     for (const { member, use } of subject.alike) expect(decisions.find((each) => each.member === member)?.uses).toContainEqual(use);
+    expect(new Set(decisions.map(({ member }) => member)).size).toBe(decisions.length);
     expect(decisions[0]?.member).toBe(subject.alike[0].member);
   } while (!isDone(steps));
   for (const messages of [ENGLISH, CHINESE])
@@ -306,6 +307,13 @@ describe('the steps of', () => {
         "n3 2:2",
       ]
     `);
+  });
+
+  it('an election, whose ordinary fsyncs the Rules panel shows at the next step', async () => {
+    const run = openWith({ type: 'crash', member: 1 });
+    const won = (await stepUntil(run, () => leadersOf(run).length > 0)).at(-1);
+    const saving = won?.decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'persist'));
+    expect(saving?.map(({ member }) => member)).toEqual([2, 3, 5]);
   });
 
   it('a slow disk, whose fsync is a step', async () => {
