@@ -46,6 +46,8 @@ export function restoreStores(app: AppServices, { lesson, assignment, leftViews 
   const { run, clusterKey } = app.runs.getState();
   const { marks } = run.state().annotations;
   showView(app, screen.view);
+  app.arrangement.dispatch({ type: 'restoreOverrides', overrides: screen.view.opened.overrides });
+  app.stageTool.setState(screen.stageTool);
   if (screen.playsOnAction) run.pauseUntilAction();
   app.pageState.setState({
     ...screen.page,
@@ -109,7 +111,8 @@ export function restoreInStartedRun(app: AppServices, { screen, note }: StoredTa
     pageState.setState({ editedAnnotation: run.state().annotations.marks[note.markIndex] ?? 'new', annotationDraft: note.draft });
   }
   if (screen?.runId !== currentRunId(app)) return;
-  // An override lasts only as long as its request, which the lesson or the note at the playhead has only now made.
+  if (screen.isTxnFormOpen) pageState.setState({ txnForm: { sketch: '' } });
+  // An override lasts only as long as its request, which the lesson or the note at the playhead may only now have made.
   arrangement.refresh();
   arrangement.dispatch({ type: 'restoreOverrides', overrides: screen.view.opened.overrides });
 }
@@ -131,11 +134,14 @@ function screenOf(app: AppServices): StoredScreen {
   const { run, clusterKey } = app.runs.getState();
   const state = app.pageState.getState();
   const { showsControls, showsProgress, showsDepartures, showsAllRules, isPracticePaused, isWelcomeOpen } = state;
+  const { mode, showsMoveButtons } = app.stageTool.getState();
   return {
     runId: currentRunId(app),
     view: currentView(app),
     page: { showsControls, showsProgress, showsDepartures, showsAllRules, isPracticePaused, isWelcomeOpen },
     answers: run.state().annotations.marks.map((mark) => state.answered.get(mark) ?? []),
+    stageTool: { mode, showsMoveButtons },
+    isTxnFormOpen: state.txnForm !== undefined,
     isChallengeRevealed: state.revealedClusterKey === clusterKey,
     playsOnAction: run.state().playsOnAction === true,
   };

@@ -36,6 +36,8 @@ const parseScreen = objectOf({
   }),
   /** The answers chosen for each of the run's marks. */
   answers: arrayOf(arrayOf(integer)),
+  stageTool: objectOf({ mode: oneOf(['none', 'cut']), showsMoveButtons: boolean }),
+  isTxnFormOpen: boolean,
   isChallengeRevealed: boolean,
   /** Of `RunState`. */
   playsOnAction: boolean,

@@ -16,6 +16,7 @@ import { continuedPart, restoreInStartedRun, restoreStores, resumeActivities, sa
 import { returnToAssignment } from '../../../src/ui/app/startup.ts';
 import { readUrlParams } from '../../../src/ui/app/urlParams.ts';
 import { findAnnotatedBranch } from '../../../src/ui/core/actions/annotatedBranch.ts';
+import { openTxnForm } from '../../../src/ui/core/actions/openTxnForm.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { keptStateOf } from '../../../src/ui/core/keptState.ts';
 import { whenStarted } from '../../../src/ui/core/stores/runs.ts';
@@ -34,6 +35,7 @@ import type { AutosaveDb, RunContext } from '../../../src/ui/persistence/autosav
 import { readProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { reopenRun } from '../../../src/ui/persistence/reopenRun.ts';
 import { readTab } from '../../../src/ui/persistence/storedTab.ts';
+import { draftStoreOf, EMPTY_FORM, withBlankRows } from '../../../src/ui/regions/console/txnForm/draftStore.ts';
 import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
 import { createBrowserHistory } from '../../../src/ui/session/browserHistory.ts';
 import { importRun } from '../../../src/ui/session/importRun.ts';
@@ -271,6 +273,37 @@ describe('a reload', () => {
     await open(old, 'lesson');
     old.pageState.getState().navigateLesson('takeOver');
     expect(lessonPlayerOf(await reloadAndResume(old)).store.getState().current?.isTakenOver).toBe(true);
+  });
+
+  it('keeps a change to the views of a lesson, also if one is made while the page starts', async () => {
+    const old = await openPage(false);
+    await open(old, 'lesson');
+    old.arrangement.dispatch({ type: 'showRegion', region: 'events' });
+    const app = await reload(old);
+    await resumeActivities(app, leftAt(''), 'reload');
+    app.arrangement.dispatch({ type: 'set', panelMember: 2 });
+    restoreInStartedRun(app, leftAt(''));
+    expect(app.arrangement.getState()).toMatchObject({ view: 'events', panelMember: 2 });
+  });
+
+  it('keeps the Cut tool, and the txn form with its draft', async () => {
+    const old = await openPage(false);
+    const content = { ...EMPTY_FORM, draft: withBlankRows(EMPTY_FORM.draft) };
+    old.stageTool.getState().enter('cut');
+    openTxnForm(old);
+    draftStoreOf(old).setState(content);
+    const app = await reloadAndResume(old);
+    const isFormOpen = app.pageState.getState().txnForm !== undefined;
+    expect([app.stageTool.getState().mode, isFormOpen, draftStoreOf(app).getState()]).toEqual(['cut', true, content]);
+  });
+
+  it('keeps an answer of homework that is selected but not submitted', async () => {
+    const old = await openPage(false);
+    (await enterAssignment(old, ASSIGNMENT))?.select(0, 1);
+    const app = await reloadAndResume(old);
+    await leaveAssignment(old); // the current assignment is module state
+    onTestFinished(() => leaveAssignment(app));
+    expect((await enterAssignment(app, ASSIGNMENT))?.store.getState().selected).toEqual({ 0: 1 });
   });
 
   it('keeps the hint of a challenge', async () => {
@@ -535,7 +568,7 @@ it('an action is refused if its run is replaced while its branch starts', async 
   const app = await openPage(false);
   await open(app, 'lesson');
   const act = vi.fn();
-  (await app.branches.getState().loadManager())?.startBranch(act);
+  void (await app.branches.getState().loadManager())?.startBranch(act);
   resetCluster(app, 1);
   const { id } = app.toasts.getState().current ?? {};
   await until(() => expect(app.toasts.getState().current?.id).not.toBe(id));

@@ -66,7 +66,7 @@ export function reduce(
   if (action.type === 'preferSimple') return { ...state, own: { ...state.own, ...chooseSimple(state.own) } };
   if (action.type === 'restoreClosedConsole') return { ...state, hasConsoleChoice: true, prefersClosedConsole: true };
   if (action.type === 'restore') return { ...action.state, overrides: state.overrides };
-  if (action.type === 'restoreOverrides') return { ...state, overrides: { ...action.overrides, ...state.overrides } };
+  if (action.type === 'restoreOverrides') return { ...state, overrides: mergeOverrides(action.overrides, state.overrides) };
   // A console that fills its column stays open when a view joins it.
   const keptConsole = shown.desktop.column === 'console' && shown.isConsoleFixed && !shown.isPhone && { isConsoleOpen: true };
   const change = { ...keptConsole, ...followWhy(changeOf(action, shown), action, shown) };
@@ -77,6 +77,10 @@ export function reduce(
   const own = { ...state.own, ...(isolating === -1 && change), isConsoleOpen };
   const choice = action.type === 'closeAll' ? NO_CONSOLE_CHOICE : consoleChoiceOf(change, isolating !== -1);
   return { ...state, ...choice, own, overrides: { ...state.overrides, ...Object.fromEntries(overridden) } };
+}
+
+function mergeOverrides(older: OpenedState['overrides'], newer: OpenedState['overrides']): OpenedState['overrides'] {
+  return Object.fromEntries(Object.keys({ ...older, ...newer }).map((key) => [key, { ...older[key], ...newer[key] }]));
 }
 
 function consoleChoiceOf({ isConsoleOpen }: Partial<Opened>, isIsolated: boolean): Partial<OpenedState> {

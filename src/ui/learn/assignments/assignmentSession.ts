@@ -5,6 +5,7 @@ import { type Assignment, attemptOf, type Choice, digestOf, indexesOf } from '..
 import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { keptStateOf } from '../../core/keptState.ts';
 import { GUIDED_RUN } from '../../core/stores/activity.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
 import { hasSameTask } from '../../session/challengeOfRun.ts';
@@ -32,7 +33,7 @@ const POLL_INTERVAL_MS = 400;
 export interface AssignmentState extends ProgressStoreState {
   /** Index of the challenge that the current run holds. */
   readonly challengeAt: number | undefined;
-  /** Answers that are selected but not submitted, by item index. They outlive the task list, but not a reload. */
+  /** Answers that are selected but not submitted, by item index. They outlive the task list. */
   readonly selected: Readonly<Record<number, Choice | undefined>>;
 }
 
@@ -68,7 +69,14 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
   const challenges = challengeSessionOf(app);
   const isAssignmentStored = storeAssignment(assignment, false);
   const progress = openProgress(digest, assignment);
-  const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined, selected: {} }));
+  const kept = keptStateOf(app);
+  const selectedName = `assignment.selected ${digest}`;
+  const store = createStore<AssignmentState>(() => ({
+    ...progress.store.getState(),
+    challengeAt: undefined,
+    selected: kept.restoredOr(selectedName, {}),
+  }));
+  const dropSelected = kept.keep(selectedName, () => store.getState().selected);
   const unsubscribeProgress = progress.store.subscribe((state, before) => {
     store.setState(state);
     if (state.progress.resetAt !== before.progress.resetAt) discardOpenTask();
@@ -260,6 +268,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       window.removeEventListener('pagehide', recordCurrent);
       unsubscribe();
       unsubscribeProgress();
+      dropSelected();
       progress.close();
       detachChallenge();
       if (isInLesson()) suspendActivity(app);

@@ -35,9 +35,6 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   const send = (message: ProjectorMessage) => channel.postMessage(message);
   let classState = stored;
   let last = '';
-  let isBlank = false;
-  /** The ids of the lessons that Next has left, so that Back can return from one press too many. */
-  const passedLessons: string[] = [];
   let notesTimeout: ReturnType<typeof setTimeout> | undefined;
 
   const currentRun = (): Run => runs.getState().run;
@@ -80,7 +77,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const next: ProjectorState = {
       ...moment,
       isAway: lesson === undefined ? player?.store.getState().current !== undefined : lesson.where === 'challenge',
-      isBlank,
+      isBlank: classState.isBlank === true,
       language: settings.getState().language,
       rounds,
       begunAt: classState.begunAt,
@@ -105,7 +102,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const lesson = lessonState();
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
     if (lesson !== undefined && nextLesson !== undefined) {
-      passedLessons.push(lesson.lesson.id);
+      update({ passedLessons: [...(classState.passedLessons ?? []), lesson.lesson.id] });
       return void openTrackedLesson(app, nextLesson.id, { step: 0 });
     }
     if (lesson?.where === 'step' && lesson.steps[lesson.at]?.type === 'ask' && !lesson.chosen.has(lesson.at)) return void reveal();
@@ -117,7 +114,9 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   function goBack(): void {
     const lesson = lessonState();
-    const passed = lesson?.at === 0 && currentRun().playhead() <= (lesson.steps[0]?.at ?? 0) ? passedLessons.pop() : undefined;
+    const { passedLessons = [] } = classState;
+    const passed = lesson?.at === 0 && currentRun().playhead() <= (lesson.steps[0]?.at ?? 0) ? passedLessons.at(-1) : undefined;
+    if (passed !== undefined) update({ passedLessons: passedLessons.slice(0, -1) });
     if (passed !== undefined && nextOnPath(passed)?.id === lesson?.lesson.id)
       return void openTrackedLesson(app, passed, { step: Number.POSITIVE_INFINITY });
     if (app.pageState.getState().navigateLesson('back')) return;
@@ -167,11 +166,11 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       case 'next':
       case 'back':
       case 'reveal':
-        if (isBlank) isBlank = false;
+        if (classState.isBlank) update({ isBlank: false });
         else if (loadingLessonsOf(app).getState() === 0) moves[command.type](run);
         break;
       case 'blank':
-        isBlank = !isBlank;
+        update({ isBlank: !classState.isBlank });
         player?.setAutoplay(false);
         run.pause();
         break;

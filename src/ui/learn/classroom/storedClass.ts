@@ -16,6 +16,9 @@ const parseClass = objectOf({
   wasLarge: boolean,
   /** Where the teacher was, unless in a lesson. Without `playhead`, at the live edge. Earlier releases did not store it. */
   origin: optional(objectOf({ runId: string, branch: integer, playhead: optional(number) })),
+  isBlank: optional(boolean),
+  /** The ids of the lessons that Next has left, so that Back can return from one press too many. */
+  passedLessons: optional(arrayOf(string)),
   /** By `questionKey` or `lessonQuestionKey`. */
   votes: (json) => Object.fromEntries(Object.entries(object(json)).map(([key, rounds]) => [key, parseRounds(rounds)])),
 });

@@ -1,6 +1,6 @@
 /** The header, text and buttons of the article's companion, which the layouts place like those of a lesson. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand/react';
 import { LESSONS } from '../../../lessons/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
@@ -13,6 +13,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useActivity, useFrame, useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
@@ -177,7 +178,7 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
   const { lines, enteredCount, isBusy } = progressOf(consoles.tabs, opens.commands);
   const isPlaying = useRunState(({ playing }) => playing);
   const hasResult = useFrame(isSettled) && !isBusy;
-  const [exhibit, setExhibit] = useState(opens.exhibit);
+  const [exhibit, setExhibit] = useKeptState('companion.exhibit', opens.exhibit);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (button.current && isFocusFree(button.current.ownerDocument)) button.current.focus({ preventScroll: true });

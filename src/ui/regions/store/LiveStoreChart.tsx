@@ -1,4 +1,5 @@
 /** Connects the chart to the run: queries the window that fits, and follows the request and the selection. */
+
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { utf8Encode } from '../../../base/index.ts';
@@ -7,6 +8,7 @@ import { useApp } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
 import { useActivity, useArrangement, useRun, useRunState, useSelection, useTimedFrame } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { deselectAtNextCommand } from '../../core/storeNavigation.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useNamed } from '../../core/useMention.ts';
@@ -28,11 +30,14 @@ export function LiveStoreChart() {
   const revision = useArrangement((shown) => shown.revision);
   const takesFocus = useArrangement((shown) => shown.focusTarget === 'bar');
   const [capacity, setCapacity] = useState<ChartCapacity>({ rows: 6, columns: 7 });
-  const [position, setPosition] = useState<Omit<StoreWindow, keyof ChartCapacity>>(FOLLOW_REQUEST);
+  const [position, setPosition] = useKeptState<Omit<StoreWindow, keyof ChartCapacity>>('storeChart.position', FOLLOW_REQUEST);
   const keys = useNamed('key');
   const revisions = useNamed('revision');
   const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(utf8Encode), revisions: revisions.map(Number) } });
-  useEffect(() => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)), [keys, revisions]);
+  useEffect(
+    () => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)),
+    [keys, revisions, setPosition],
+  );
   const isEmpty = useTimedFrame(({ changes, initialStore }) => changes.size + initialStore.values.size) === 0;
 
   const call = data && (data.request?.call ?? 0);
@@ -45,13 +50,13 @@ export function LiveStoreChart() {
       outdatedBar.current = selectedBar;
     }
     previousCall.current = call;
-  }, [call, selectedBar]);
+  }, [call, selectedBar, setPosition]);
 
   // The query reveals a selected entry, unless the window has been scrolled.
   const drawn = useSelection(drawnItemOf, shallow);
   useEffect(() => {
     if (drawn?.type === 'entry') setPosition(FOLLOW_REQUEST);
-  }, [drawn]);
+  }, [drawn, setPosition]);
 
   // Outlives the chart, because a phone's console is on another tab.
   const drawnSelection = useSelection((selection) => drawnItemOf(selection) && selection.selected);

@@ -99,7 +99,7 @@ it('blanks the screen and pauses, and any key only returns', async () => {
     await press(i % 2 === 0 ? 'b' : '.');
     await until(isBlank);
     await press('Shift');
-    expect(isBlank()).toBe(true);
+    expect([isBlank(), classRecord.read()?.isBlank], 'also after a reload').toEqual([true, true]);
     expect([await press(key), isBlank(), run().state().playing, run().playhead()]).toEqual([true, false, false, FIRST.at]);
   }
   expect([await press('b', 'textarea'), isBlank()]).toEqual([false, false]);

@@ -16,8 +16,9 @@ type Navigator = Pick<AppServices, 'runs' | 'arrangement' | 'inspect'>;
 /** Each run has its own stack, because times and events mean nothing in another run. */
 const stacks = new WeakMap<Run, StoreApi<readonly BackEntry[]>>();
 
-export function backStackOf(run: Run): StoreApi<readonly BackEntry[]> {
-  const stack = stacks.get(run) ?? createStore<readonly BackEntry[]>()(() => []);
+/** @param initial its places, if the run has no stack yet */
+export function backStackOf(run: Run, initial: readonly BackEntry[] = []): StoreApi<readonly BackEntry[]> {
+  const stack = stacks.get(run) ?? createStore<readonly BackEntry[]>()(() => initial);
   stacks.set(run, stack);
   return stack;
 }
@@ -39,11 +40,12 @@ export function goBack(app: Navigator): void {
   const place = stack.getState().at(-1);
   if (place === undefined) return;
   stack.setState((places) => places.slice(0, -1), true);
-  const { time, ...opened } = place;
+  // After a reload, the fields that were undefined are missing.
+  const { time, selected, beforeWhy, ...opened } = place;
   seekFromInspector(app, time);
   // The inspector may have replaced the panel that the link was in.
   const focusTarget = opened.panels.findLast((panel) => !app.arrangement.getState().panels.includes(panel));
-  app.arrangement.dispatch({ type: 'set', ...opened, focusTarget });
+  app.arrangement.dispatch({ type: 'set', ...opened, selected, beforeWhy, focusTarget });
 }
 
 /** Moves the focus from a button that is about to be unmounted to its panel, so that keyboard users keep their place. */

@@ -1,9 +1,11 @@
 /** The Back button: restores the playhead and selection from before the last link to a cause was followed. */
-import { type ReactNode, useRef, useSyncExternalStore } from 'react';
+
+import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import { IconButton } from '../../../../components/Button.tsx';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun } from '../../../../core/hooks.ts';
+import { keptStateOf } from '../../../../core/keptState.ts';
 import { useShortcut } from '../../../../core/keyboardShortcuts.ts';
 import { backStackOf, goBack, keepFocusInPanel } from '../parts/backStack.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
@@ -12,7 +14,9 @@ import { useWhyTexts } from './useWhyTexts.ts';
 export function WhyBack(): ReactNode {
   const app = useApp();
   const { labels } = useWhyTexts();
-  const stack = backStackOf(useRun());
+  const kept = keptStateOf(app);
+  const stack = backStackOf(useRun(), kept.restoredOr('inspector.backStack', []));
+  useEffect(() => kept.keep('inspector.backStack', stack.getState), [kept, stack]);
   const places = useSyncExternalStore(stack.subscribe, stack.getState, stack.getState);
   const place = places.at(-1);
   const button = useRef<HTMLButtonElement>(null);
