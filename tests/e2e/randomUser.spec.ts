@@ -37,6 +37,23 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['press', 'Enter'],
     ['reload'],
   ],
+  'a phone follows the newest put while it shows the Store': [
+    ['resize', 612, 560],
+    ['open', '?lesson=L18'],
+    ['press', '2'],
+    ['wait'],
+    ['pause'],
+    ['reload'],
+  ],
+  'the skip links follow the view, and a reload keeps the options of a note': [
+    ['resize', 1280, 800],
+    ['open', ''],
+    ['click', 'button Store'],
+    ['click', 'button Add a note or question'],
+    ['click', 'label In English and 中文'],
+    ['pause'],
+    ['reload'],
+  ],
   'a reload does not reopen the panel of a violation': [
     ['resize', 1536, 730],
     ['open', '?lab=read-before-first-commit'],

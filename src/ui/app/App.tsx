@@ -10,6 +10,7 @@ import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
 import { fillPrompt } from '../core/actions/fillPrompt.ts';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
 import { PageDisclosure, useDisclosure, useIsOperatorView } from '../core/disclosureContext.tsx';
+import { FollowNewestPut } from '../core/followedKey.ts';
 import { useLanguage, useMedia, useRunState, useSettings } from '../core/hooks.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
@@ -103,6 +104,7 @@ function Page({ initialMessages }: { readonly initialMessages: Messages }) {
             )}
             <ActivityBanners />
             <Overlays />
+            <FollowNewestPut />
             <FileDropTarget />
             <ErrorBoundary isBanner>
               <EventAnnouncements />

@@ -1,9 +1,9 @@
 /** Checks that a reload cannot be noticed: a page that is paused and idle shows the same text before and after it. */
 import type { Page } from '@playwright/test';
 
-/** Toasts, announcements, popups, and the last automatic speed. CONTRIBUTING.md lists what a reload may change. */
+/** Announcements, popups, and the last automatic speed. CONTRIBUTING.md lists what a reload may change. */
 const TRANSIENT =
-  '[data-toasts], [data-announcer], [role="menu"], [role="listbox"], [role="tooltip"], [role="dialog"], [data-pace="auto"] [data-factor]';
+  '[data-announcer], [role="menu"], [role="listbox"], [role="tooltip"], [role="dialog"], [data-pace="auto"] [data-factor]';
 
 const isInDialog = (text: string) => text.startsWith('dialog: ');
 
@@ -40,7 +40,7 @@ function without(texts: readonly string[], removed: readonly string[]): readonly
   });
 }
 
-/** The visible texts, each with its region, once they have stopped changing. Nothing is hovered or focused meanwhile. */
+/** The visible texts, each with its region, once they have stopped changing. Toasts are closed, and nothing is hovered or focused. */
 async function idleText(page: Page): Promise<readonly string[]> {
   await page.mouse.move(0, 0);
   return page.evaluate(async (transient) => {
@@ -64,6 +64,8 @@ async function idleText(page: Page): Promise<readonly string[]> {
     focused?.blur();
     let texts = read();
     for (let frame = 0, changedAt = 0; frame < Math.min(changedAt + QUIET_FRAMES, MAX_FRAMES); frame++) {
+      // A toast takes the place of other text. Its last button closes it.
+      document.querySelector<HTMLElement>('[data-toasts] button:last-child')?.click();
       await window.tick(() => false);
       const before = texts;
       texts = read();

@@ -60,6 +60,7 @@ export async function visit(
       const textBefore = step[0] === 'reload' ? await textToKeep(page) : undefined;
       await perform(page, pageUrl, step, seen?.controls ?? []);
       if (page.url() === 'about:blank') continue;
+      if (textBefore !== undefined) for (const finding of await changesSince(page, textBefore)) report(finding);
       // A click or a key may run a command again on purpose.
       if (step[0] === 'type') marker = MARKER.exec(step[1])?.[0];
       else if (['click', 'enter', 'press'].includes(step[0])) marker = undefined;
@@ -68,7 +69,6 @@ export async function visit(
       seen = await page.evaluate(observe, { ...timing, marker, maxRuns: MAX_RUNS });
       positions.push(seen.position);
       for (const finding of [...check(step, before, seen), ...(await page.evaluate(findTextDefects))]) report(finding);
-      if (textBefore !== undefined) for (const finding of await changesSince(page, textBefore)) report(finding);
     }
     if (screenshot !== undefined) await whileVisible(page, () => page.screenshot({ path: screenshot }));
   } catch (error) {

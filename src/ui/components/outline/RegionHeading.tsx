@@ -4,8 +4,9 @@ import styles from './outline.module.css';
 import { type OutlineRegion, trackHeading } from './shownHeadings.ts';
 
 export function RegionHeading({ region }: { readonly region: OutlineRegion }) {
+  // The key makes `trackHeading` report a change of the region.
   return (
-    <h2 ref={trackHeading} className={`visually-hidden ${styles.shownOnFocus}`} data-heading={region} tabIndex={-1}>
+    <h2 key={region} ref={trackHeading} className={`visually-hidden ${styles.shownOnFocus}`} data-heading={region} tabIndex={-1}>
       {useMessages().outline.headings[region]}
     </h2>
   );

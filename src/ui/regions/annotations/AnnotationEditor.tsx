@@ -9,6 +9,7 @@ import { useAnnouncedElement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, usePageState, useRun, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import {
   type AnnotationDraft,
   annotationFromDraft,
@@ -35,13 +36,16 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const marks = useRunState((state) => state.annotations.marks);
   const [initial] = useState(() => draftOf(mark, language));
   const draft = usePageState((page) => page.annotationDraft) ?? initial;
-  const [showsBothLanguages, setShowsBothLanguages] = useState(() => isBilingual(draft));
+  const [showsBothLanguages, setShowsBothLanguages] = useKeptState('noteEditor.showsBothLanguages', isBilingual(draft));
   const view = mark === 'new' ? undefined : mark.show;
   const openedStore = subjectOf({ show: view })?.region === 'store';
-  const [opensStore, setOpensStore] = useState(mark === 'new' ? arrangement.getState().view === 'store' : openedStore);
+  const [opensStore, setOpensStore] = useKeptState(
+    'noteEditor.opensStore',
+    mark === 'new' ? arrangement.getState().view === 'store' : openedStore,
+  );
   const [error, setError] = useState<DraftError>();
   const now = useTimedFrame(() => shownTime(run));
-  const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
+  const [chosen, setChosen] = useKeptState('noteEditor.time', mark === 'new' ? undefined : mark.at);
   // A new annotation follows the playhead.
   const at = chosen ?? now;
   const first = useRef<HTMLTextAreaElement>(null);

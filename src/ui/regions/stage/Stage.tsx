@@ -3,7 +3,7 @@
 import { memo, useMemo, useRef, useState } from 'react';
 import { cutState } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { FollowNewestPut, useShownKey } from '../../core/followedKey.ts';
+import { useShownKey } from '../../core/followedKey.ts';
 import {
   useArrangement,
   useFrame,
@@ -184,7 +184,6 @@ function Cluster({ box, ...options }: StageOptions & { readonly box: Box }) {
       {showsTooltip && menus.message === undefined && preview === undefined && <FlightTooltip tip={tip} plan={plan} />}
       <StageHint layout={layout} menus={menus} isDragging={preview !== undefined} isHidden={showsTooltip || !drawn.quickActions} />
       {isReady && <StageMenus layout={layout} menus={menus} />}
-      <FollowNewestPut />
     </div>
   );
 }
