@@ -108,7 +108,7 @@ const uses: StepUseTexts = {
     oldTerm(use, w),
   ],
   voteOnce: ({ votedFor, term }, { all, from, decision }) => [
-    `${does(all, 'refuses')} ${from}: ${itHas(all)} voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}.`,
+    `${does(all, 'refuses')} ${from}, having voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}.`,
     `A member has only one vote in term ${term}.`,
   ],
   leaderKnown: ({ leader }, { all, from }) => [

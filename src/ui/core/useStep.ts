@@ -3,7 +3,7 @@ import { deepEqual } from '../../base/index.ts';
 import { NO_STEP_MARKS, type PlaybackStep, type StepMarks, stepMarksOf, withoutVerdicts } from '../../view/index.ts';
 import { currentStep } from '../../workers/index.ts';
 import { useDisclosure } from './disclosureContext.tsx';
-import { useArrangement, useFrame, useRun, useRunState } from './hooks.ts';
+import { useArrangement, useFrame, usePublishedFrame, useRunState } from './hooks.ts';
 
 /** A stop or a note has its own text and marks, and a step's reasons could answer an exercise. */
 export function useShowsSteps(): boolean {
@@ -19,12 +19,9 @@ export function useIsStepping(): boolean {
 
 /** Undefined between steps, and once the user has acted. */
 export function useStep(): PlaybackStep | undefined {
-  const run = useRun();
   const showsSteps = useShowsSteps();
-  return useRunState((state) => {
-    const hasActed = state.atLive && state.waiting.length > 0;
-    return showsSteps && !hasActed ? currentStep(state, run.timedFrame().time) : undefined;
-  });
+  const step = useRunState((state) => (showsSteps && !(state.atLive && state.waiting.length > 0) ? state.step : undefined));
+  return usePublishedFrame(({ time }) => currentStep({ step }, time));
 }
 
 export function useStepMarks(): StepMarks {

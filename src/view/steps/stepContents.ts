@@ -13,6 +13,7 @@ import {
 } from '../../sim/index.ts';
 import type { Decision } from '../rules/decision.ts';
 import { decisionOf } from '../rules/decisionOf.ts';
+import { ruleUseIn } from '../rules/uses.ts';
 import type { StepDecision } from './step.ts';
 import { notableUse, routineUse } from './stepUse.ts';
 
@@ -47,26 +48,52 @@ const INTERVENTIONS: readonly EventKind[] = ['action', 'boot', 'stop'];
 export function stepContents(log: EventLog, from: SimTime, to: SimTime): Map<SimTime, StepItem[]> {
   const steps = new Map<SimTime, StepItem[]>();
   const delayOf = createDelays(log);
+  const itemOf = createItemReader(log);
+  for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
+    const at = event.at + delayOf(event);
+    const item = itemOf(event);
+    if (item !== undefined && at >= from) steps.set(at, [...(steps.get(at) ?? []), item]);
+  }
+  return new Map([...steps].sort(([a], [b]) => a - b));
+}
+
+/** Returns a function to call with each event in order: the item that a step has for it, if any. */
+function createItemReader(log: EventLog): (event: CausalEvent) => StepItem | undefined {
   const isIdleHeartbeat = createHeartbeatFilter(log);
   const isFirstIgnored = createIgnoredRequestFilter();
   const isUnusualFsync = createFsyncFilter();
+  const isRepeatedSend = createResendFilter();
   let lastActivity = Number.NEGATIVE_INFINITY;
-  for (const event of log.between(Math.max(0, from - LOOKBACK), to)) {
-    const at = event.at + delayOf(event);
+  return (event) => {
     const decision = event.kind === 'boot' ? undefined : decisionOf(event, log);
-    const notable = decision && notableUse(decision);
-    const isPlainStep = INTERVENTIONS.includes(event.kind) || reachesClient(log, event);
-    if (isPlainStep || notable !== undefined) lastActivity = event.at;
-    const isHeartbeat = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME);
-    const isUnusual = [isFirstIgnored(event, decision), isUnusualFsync(event)].includes(true);
-    const use = notable ?? (decision && (isUnusual || isHeartbeat) ? routineUse(decision) : undefined);
-    if (at < from || !(isPlainStep || use !== undefined)) continue;
-    const sender = event.kind === 'receive' ? event.from : 0;
-    const isIdle = isHeartbeat && !isUnusual && notable === undefined;
-    const item = { event, decision: decision && use && { ...decision, use, from: sender }, isIdle };
-    steps.set(at, [...(steps.get(at) ?? []), item]);
-  }
-  return new Map([...steps].sort(([a], [b]) => a - b));
+    const main = decision && notableUse(decision);
+    const notable = isRepeatedSend(decision) && main?.rule === 'replicate' ? undefined : main;
+    const isActivity = notable !== undefined || INTERVENTIONS.includes(event.kind) || reachesClient(log, event);
+    if (isActivity) lastActivity = event.at;
+    // Each filter must see every event.
+    const isNews = [isActivity, isFirstIgnored(event, decision), isUnusualFsync(event)].includes(true);
+    if (!isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME) && !isNews) return undefined;
+    if (isActivity && notable === undefined) return { event, decision: undefined, isIdle: false };
+    const use = notable ?? (decision && routineUse(decision));
+    const from = event.kind === 'receive' ? event.from : 0;
+    return decision && use && { event, decision: { ...decision, use, from }, isIdle: !isNews };
+  };
+}
+
+/**
+ * Returns a function to call with each decision in order: whether a leader sends only entries that it has just sent. It does that
+ * when a heartbeat's response crosses an AppendEntries.
+ */
+function createResendFilter(): (decision: Decision | undefined) => boolean {
+  const sentAt = new Map<string, SimTime>();
+  return (decision) => {
+    const sent = decision && ruleUseIn(decision, 'replicate')?.sent;
+    if (decision === undefined || sent === undefined) return false;
+    const keys = sent.map(({ to, entries }) => `${decision.member} ${to} ${entries.first} ${entries.last}`);
+    const isRepeated = keys.every((key) => decision.at - (sentAt.get(key) ?? Number.NEGATIVE_INFINITY) < QUIET_TIME);
+    for (const key of keys) sentAt.set(key, decision.at);
+    return isRepeated;
+  };
 }
 
 /** A response and its arrival are one step, at the arrival. An attempt that no member has answered is none. */

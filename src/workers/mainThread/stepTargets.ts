@@ -7,8 +7,8 @@ import type { RunState } from './run/playbackInterface.ts';
 export const MAX_STEP = 10_000_000;
 
 /** The step on which the playhead stands. At live it stands 1 µs after it. */
-export function currentStep({ step, playing }: RunState, playhead: number): PlaybackStep | undefined {
-  return !playing && (step?.at === playhead || step?.at === playhead - 1) ? step : undefined;
+export function currentStep({ step }: Pick<RunState, 'step'>, playhead: number): PlaybackStep | undefined {
+  return step?.at === playhead || step?.at === playhead - 1 ? step : undefined;
 }
 
 /** A user action also ends a step, because a write starts there. */

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The headline's lines at the steps where a client gets its result. */
+/** The headline's lines at a client's result, and at a step that changes only the time. */
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { ENGLISH, formatHeadline } from '../../../../src/i18n/index.ts';
@@ -11,8 +11,21 @@ import { openInlineRun } from '../../inlineRun.ts';
 import { consolesOf, createInlineApp, pass } from '../../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
-/** Runs the command lines, steps through them, and returns the headline at the end of each call. */
+/** Returns the headline at the end of each call. */
 async function statusesAtResults(...lines: readonly string[]): Promise<HeadlineStatus[]> {
+  const { run, statusNow } = await openAtStart(lines);
+  const statuses: HeadlineStatus[] = [];
+  while (!run.state().atLive) {
+    await act(() => run.goToStep('next'));
+    const subject = run.state().step?.subject;
+    const status = statusNow();
+    if (status && subject?.type === 'event' && subject.endedCall !== undefined) statuses.push(status);
+  }
+  return statuses;
+}
+
+/** Runs the command lines, and rewinds to before them. */
+async function openAtStart(lines: readonly string[]) {
   const app = createInlineApp(false);
   const run = openInlineRun({ ...freshScenario(3, 1), electionTimeouts: { 1: [10], 2: [19], 3: [19] } }, [], 2 * SECOND);
   replaceRun(app, { run, activity: { type: 'free' } });
@@ -35,13 +48,7 @@ async function statusesAtResults(...lines: readonly string[]): Promise<HeadlineS
       </AppProvider>,
     ),
   );
-  const statuses: HeadlineStatus[] = [];
-  while (!run.state().atLive) {
-    await act(() => run.goToStep('next'));
-    const subject = run.state().step?.subject;
-    if (status && subject?.type === 'event' && subject.endedCall !== undefined) statuses.push(status);
-  }
-  return statuses;
+  return { run, statusNow: () => status };
 }
 
 it.each([
@@ -59,4 +66,12 @@ it('a result that the story does not state has its own large line', async () => 
   const [leaseGrant] = await statusesAtResults('lock m');
   expect(leaseGrant).toMatchObject({ step: { subject: { type: 'event' } }, explanation: { activity: { type: 'command' } } });
   expect(leaseGrant?.statement).toMatch(/lease/i);
+});
+
+it('each heartbeat of an idle cluster has its lines', async () => {
+  const { run, statusNow } = await openAtStart([]);
+  for (let count = 0; count < 6; count++) {
+    await act(() => run.goToStep('next'));
+    expect(statusNow()?.statement).toMatch(/sends heartbeats|reset their timers/);
+  }
 });

@@ -301,6 +301,7 @@ describe('the steps of', () => {
     expect(captionsOf(steps).at(-1)).toMatchInlineSnapshot(
       `"n1 cannot commit entry 2 yet: its term is old. | It is on 2 of 3, but it is of term 2, and n1 leads term 3."`,
     );
+    expect(captionsOf(steps).filter((caption) => caption.includes('unconfirmed'))).toEqual([]);
     expect(marksOf(run)).toMatchInlineSnapshot(`
       [
         "n1 2:2",
@@ -311,9 +312,9 @@ describe('the steps of', () => {
 
   it('an election, whose ordinary fsyncs the Rules panel shows at the next step', async () => {
     const run = openWith({ type: 'crash', member: 1 });
-    const won = (await stepUntil(run, () => leadersOf(run).length > 0)).at(-1);
-    const saving = won?.decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'persist'));
-    expect(saving?.map(({ member }) => member)).toEqual([2, 3, 5]);
+    const steps = await stepUntil(run, () => leadersOf(run).length > 0);
+    const saving = steps.flatMap(({ decisions }) => decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'persist')));
+    expect(saving.map(({ member }) => member).sort()).toEqual([2, 3, 4, 5]);
   });
 
   it('a slow disk, whose fsync is a step', async () => {
