@@ -75,7 +75,7 @@ function commit(use: RuleUseOf<'leaderCommit'>, { all }: StepWording): StepLines
   const { before, after, currentTerm, quorumAt } = use;
   if (after === before)
     return [
-      `${all.names} cannot commit entry ${count.index} yet: its term is old.`,
+      `${all.names} cannot yet commit entry ${count.index}, of an earlier term.`,
       `It is on ${share(count)}, but it is of term ${quorumAt.term}, and ${all.names} leads term ${currentTerm}.`,
     ];
   const earlier = after > before + 1 ? ` That commits ${entries({ first: before + 1, last: after - 1 })} too.` : '';

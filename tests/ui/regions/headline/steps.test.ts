@@ -299,7 +299,7 @@ describe('the steps of', () => {
     const isHeld = ({ subject }: PlaybackStep) => subject.type === 'decision' && subject.alike[0].use.rule === 'leaderCommit';
     const steps = await stepUntil(run, (all) => all.some(isHeld));
     expect(captionsOf(steps).at(-1)).toMatchInlineSnapshot(
-      `"n1 cannot commit entry 2 yet: its term is old. | It is on 2 of 3, but it is of term 2, and n1 leads term 3."`,
+      `"n1 cannot yet commit entry 2, of an earlier term. | It is on 2 of 3, but it is of term 2, and n1 leads term 3."`,
     );
     expect(captionsOf(steps).filter((caption) => caption.includes('unconfirmed'))).toEqual([]);
     expect(marksOf(run)).toMatchInlineSnapshot(`
