@@ -108,7 +108,7 @@ const uses: StepUseTexts = {
     oldTerm(use, w),
   ],
   voteOnce: ({ votedFor, term }, { all, from, decision }) => [
-    `${does(all, 'refuses')} ${from}, having voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}.`,
+    `${ruleUseIn(decision, 'preVote') ? `${all.names} would refuse` : does(all, 'refuses')} ${from}, having voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}.`,
     `A member has only one vote in term ${term}.`,
   ],
   leaderKnown: ({ leader }, { all, from }) => [
@@ -160,12 +160,12 @@ const uses: StepUseTexts = {
   },
   forwarding: (use, { all }) =>
     use.step === 'forwarded'
-      ? [`${all.names} forwards the request to the leader, ${name(use.leader)}.`, 'A follower cannot decide it alone.']
+      ? [`${all.names} forwards the request to ${name(use.leader)}: only the leader decides.`, 'A follower cannot handle it alone.']
       : [`${all.names} drops the request: ${DROPPED[use.reason]}.`, ''],
   replicate({ sent: [first] }, { all, words }) {
     if (first === undefined) return [`${all.names} sends entries.`];
     return [
-      `${all.names} sends ${name(first.to)} the unconfirmed ${entries(first.entries)}.`,
+      `${all.names} sends ${entries(first.entries)}, which ${name(first.to)} has not confirmed.`,
       `${words(`${name(first.to)}’s nextIndex is`, 'It goes on from entry')} ${first.entries.first}.`,
     ];
   },
@@ -215,7 +215,7 @@ const uses: StepUseTexts = {
   appendSucceeded: ({ follower, matchIndex }, { all }) => [`${all.names} counts ${name(follower)} as having entry ${matchIndex}.`],
   leaderCommit: commit,
   appendCommit: ({ after }, { all, from, words }) => [
-    `${does(all, 'learns')} that entry ${after} is committed.`,
+    `${does(all, 'learns')} from ${from} that entry ${after} is committed.`,
     `${from}’s message ${words('carries its commit index', 'says how much is committed')}.`,
   ],
   heartbeat: ({ to }, { all }) => [`Leader ${all.names} sends heartbeats, so that no one times out.`, `They go to ${names(to)}.`],
@@ -301,7 +301,7 @@ export const steps = {
   none: 'none',
   count: (count: CountMark): string => {
     if (count.isEarlierTerm) return `${share(count)}, but an earlier term`;
-    return isMajority(count) ? `${share(count)}: a majority` : share(count);
+    return `${share(count)} confirmed${isMajority(count) ? ': a majority' : ''}`;
   },
   /** For screen readers, after a marked cell's description. */
   mark: ({ sign }: MarkedCell): string => (sign ? SIGNS[sign.is](name(sign.other.member)) : 'marked by this step'),

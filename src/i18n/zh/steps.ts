@@ -100,7 +100,7 @@ const uses: StepUseTexts = {
     oldTerm(use, w),
   ],
   voteOnce: ({ votedFor, term }, { all, from, decision }) => [
-    spaced`${all.names}拒绝 ${from}：已投票给${votedFor === decision.member ? '自己' : name(votedFor)}。`,
+    spaced`${all.names}${ruleUseIn(decision, 'preVote') ? '不愿投票给' : '拒绝'} ${from}：已投票给${votedFor === decision.member ? '自己' : name(votedFor)}。`,
     `每个节点在任期 ${term} 只有一票。`,
   ],
   leaderKnown: ({ leader }, { all, from }) => [spaced`${all.names}拒绝 ${from}：已有 Leader。`, `${name(leader)} 已赢得这个任期。`],
@@ -141,13 +141,13 @@ const uses: StepUseTexts = {
   },
   forwarding: (use, { all }) =>
     use.step === 'forwarded'
-      ? [`${all.names} 把请求转发给 Leader ${name(use.leader)}。`, 'Follower 不能独自处理这个请求。']
+      ? [`${all.names} 把请求转发给 ${name(use.leader)}：只有 Leader 能决定。`, 'Follower 不能独自处理这个请求。']
       : [`${all.names} 丢弃请求：${DROPPED[use.reason]}。`, ''],
   replicate({ sent: [first] }, { all, words }) {
     if (first === undefined) return [`${all.names} 发送条目。`];
     const start = first.entries.first;
     return [
-      `${all.names} 向 ${name(first.to)} 发送尚未确认的${entries(first.entries)}。`,
+      `${all.names} 发送 ${name(first.to)} 尚未确认的${entries(first.entries)}。`,
       words(`${name(first.to)} 的 nextIndex 是 ${start}。`, `从条目 ${start} 起继续发送。`),
     ];
   },
@@ -194,7 +194,7 @@ const uses: StepUseTexts = {
   appendSucceeded: ({ follower, matchIndex }, { all }) => [`${all.names} 认定 ${name(follower)} 已有条目 ${matchIndex}。`],
   leaderCommit: commit,
   appendCommit: ({ after }, { all, from, words }) => [
-    spaced`${all.names}得知条目 ${after} 已提交。`,
+    spaced`${all.names}从 ${from} 得知条目 ${after} 已提交。`,
     `${from} 的消息${words('带来了 commit index', '说明了已提交到哪里')}。`,
   ],
   heartbeat: ({ to }, { all }) => [`Leader ${all.names} 发送心跳，以免其他节点超时。`, `心跳发往 ${names(to)}。`],
@@ -272,7 +272,7 @@ export const steps: typeof english = {
   none: '无',
   count: (count) => {
     if (count.isEarlierTerm) return `${share(count)}，但属于旧任期`;
-    return isMajority(count) ? `${share(count)}，已过半` : share(count);
+    return `${share(count)}已确认${isMajority(count) ? '，达到多数派' : ''}`;
   },
   mark: ({ sign }) => (sign ? SIGNS[sign.is](name(sign.other.member)) : '本步标出的条目'),
 };

@@ -9,7 +9,7 @@ import type { IndexRange } from '../rules/decision.ts';
 export interface DiscardedEntries {
   /** The ones that are drawn: the last that a client requested, or else both of two, or else the first. */
   readonly entries: readonly [EntryText, ...EntryText[]];
-  /** The indexes of those. */
+  /** The indexes of all that were discarded. */
   readonly range: IndexRange;
   readonly count: number;
 }
@@ -23,5 +23,7 @@ export function discardedEntries(frame: Frame, member: MemberFrame, clearedAt = 
   const write = entries.findLast(isRequestOrInternalWrite);
   const [first, ...others] = write ? [write] : entries.slice(0, discarded.count === 2 ? 2 : 1);
   if (first === undefined) return undefined;
-  return { entries: [first, ...others], range: { first: first.index, last: first.index + others.length }, count: discarded.count };
+  const { count } = discarded;
+  const last = discarded.entries.at(-1)?.index ?? first.index;
+  return { entries: [first, ...others], range: { first: last - count + 1, last }, count };
 }

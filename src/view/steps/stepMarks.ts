@@ -2,7 +2,7 @@
 import type { LogPosition } from '../../sim/index.ts';
 import { highestTermLeader } from '../facts/leader.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
+import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import { tallyOf, type VoterCount } from '../frame/quorum.ts';
 import type { RuleUseOf } from '../rules/decision.ts';
 import { countedMembers, ruleUseIn } from '../rules/uses.ts';
@@ -131,11 +131,13 @@ function nextIndexAt(leader: MemberFrame | undefined, member: number): readonly 
   return leader === undefined || index === undefined ? [] : [{ leader: leader.ordinal, member, index }];
 }
 
-/** The running followers that have rejected an AppendEntries, until the leader knows that their logs match. */
+/** The running followers that have rejected an AppendEntries, until they accept the leader's entry at their nextIndex. */
 export function followersUnderRepair(frame: Frame): readonly NextIndexMark[] {
   const leader = highestTermLeader(frame);
-  return frame.members.flatMap(({ ordinal, health }) => {
-    const repair = leader?.progress[ordinal - 1]?.repair;
-    return health === 'up' && repair !== undefined && repair.step !== 'matched' ? nextIndexAt(leader, ordinal) : [];
+  return frame.members.flatMap((member) => {
+    const progress = leader?.progress[member.ordinal - 1];
+    if (leader === undefined || progress?.repair === undefined || member.health !== 'up') return [];
+    const isOpen = progress.repair.step !== 'matched' && matchingIndex(frame, member, leader) < progress.next;
+    return isOpen ? nextIndexAt(leader, member.ordinal) : [];
   });
 }

@@ -29,7 +29,7 @@ export function DiscardedCell({ discarded, column }: DiscardedCellProps) {
           chars={discardedChars(messages, discarded)}
         />
       ))}
-      {count > entries.length && <small aria-hidden="true">+{count - entries.length}</small>}
+      {count > entries.length && <small aria-hidden="true">…</small>}
     </td>
   );
 }

@@ -34,9 +34,9 @@ const INSET = CELL_PADDING + 7;
 const PADDING = 0.7;
 /** Width of a column of folded entries, em. */
 const FOLD_COLUMN = 4.75;
-/** The space before the column of discarded entries, and for the count of further ones; em. */
+/** The space before the column of discarded entries, and for the ellipsis that stands for further ones; em. */
 const DISCARDED_MARGIN = 0.75;
-const DISCARDED_COUNT = 2.2;
+const DISCARDED_ELLIPSIS = 1.1;
 /** The least width of that column, which its header needs; em. */
 const DISCARDED_HEADER = 6;
 /** Characters in a wide column: at least, before any other is lengthened (6 each of key and value), and at most. */
@@ -230,7 +230,7 @@ function discardedColumn(frame: Frame, messages: Messages, font: number, term: n
     const { entries, count } = discarded;
     const chars = discardedChars(messages, discarded);
     const pitch = chars === 0 ? minPitch(font, term) : textPitch(font, term, chars);
-    return entries.length * pitch + (count > entries.length ? DISCARDED_COUNT * font : 0);
+    return entries.length * pitch + (count > entries.length ? DISCARDED_ELLIPSIS * font : 0);
   };
   const indexWidth = Math.max(...all.map(({ range }) => formatRange(range).length)) * CHAR * font;
   const width = (DISCARDED_MARGIN + SPACE) * font + indexWidth + Math.max(...all.map(cellsWidth));

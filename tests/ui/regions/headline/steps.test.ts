@@ -103,11 +103,11 @@ describe('the steps of', () => {
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
         "Client 1 runs “put color blue”. |",
-        "n2 forwards the request to the leader, n1. | A follower cannot decide it alone.",
+        "n2 forwards the request to n1: only the leader decides. | A follower cannot handle it alone.",
         "Leader n1 appends the request as entry 2. | The entry has the leader’s term, 1, and goes to n2, n3, n4 and n5.",
         "n2, n3, n4 and n5 append entry 2, as entry 1 matches. | n2, n3, n4 and n5 have term 1 at prevLogIndex 1, as n1 does.",
         "n1 commits entry 2. | It has counted a majority: n1, n3 and n4.",
-        "n2, n3, n4 and n5 learn that entry 2 is committed. | n1’s message carries its commit index.",
+        "n2, n3, n4 and n5 learn from n1 that entry 2 is committed. | n1’s message carries its commit index.",
         "The request succeeded. |",
         "Leader n1 sends heartbeats, so that no one times out. | They go to n2, n3, n4 and n5.",
         "n2, n3, n4 and n5 hear the leader and reset their timers. | n1’s heartbeat has no entries, and compares no logs.",
@@ -117,11 +117,11 @@ describe('the steps of', () => {
     expect(captionsOf(steps, CHINESE)).toMatchInlineSnapshot(`
       [
         "客户端 1 执行“put color blue”。 |",
-        "n2 把请求转发给 Leader n1。 | Follower 不能独自处理这个请求。",
+        "n2 把请求转发给 n1：只有 Leader 能决定。 | Follower 不能独自处理这个请求。",
         "Leader n1 把请求追加为条目 2。 | 条目记下当前任期 1，并发往 n2、n3、n4、n5。",
         "n2、n3、n4、n5 追加条目 2：条目 1 匹配。 | 条目 1 与 n1 的一样，都属于任期 1。",
         "n1 提交条目 2。 | 已计入 n1、n3、n4，达到多数派。",
-        "n2、n3、n4、n5 得知条目 2 已提交。 | n1 的消息带来了 commit index。",
+        "n2、n3、n4、n5 从 n1 得知条目 2 已提交。 | n1 的消息带来了 commit index。",
         "请求成功。 |",
         "Leader n1 发送心跳，以免其他节点超时。 | 心跳发往 n2、n3、n4、n5。",
         "n2、n3、n4、n5 收到 Leader 的心跳，重置计时器。 | n1 的心跳不带条目，也不比较日志。",
@@ -148,7 +148,7 @@ describe('the steps of', () => {
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
         "Client 1 runs “get color”. |",
-        "n2 forwards the request to the leader, n1. | A follower cannot decide it alone.",
+        "n2 forwards the request to n1: only the leader decides. | A follower cannot handle it alone.",
         "n1 checks that it still leads before the read. | The read index is 1. A round of heartbeats must confirm it.",
         "n1 confirms that it still leads. | n4’s reply completes the count, so the read may go on.",
         "n2 may read once it has applied entry 1. | The read index is 1, and n2 has applied up to entry 1.",
@@ -212,18 +212,18 @@ describe('the steps of', () => {
         "n4 wins term 2 with 3 of 5 votes. | It has the votes of n3, n4 and n5. It appends the empty entry 2.",
         "n3 and n5 append entry 2, as entry 1 matches. | n3 and n5 have term 1 at prevLogIndex 1, as n4 does.",
         "n4 commits entry 2. | It has counted a majority: n3, n4 and n5.",
-        "n3 and n5 learn that entry 2 is committed. | n4’s message carries its commit index.",
+        "n3 and n5 learn from n4 that entry 2 is committed. | n4’s message carries its commit index.",
         "Client 1 runs “put color blue”. |",
         "Leader n4 appends the request as entry 3. | The entry has the leader’s term, 2, and goes to n3 and n5.",
         "n3 and n5 append entry 3, as entry 2 matches. | n3 and n5 have term 2 at prevLogIndex 2, as n4 does.",
         "n4 commits entry 3. | It has counted a majority: n3, n4 and n5.",
         "The request succeeded. |",
-        "n3 and n5 learn that entry 3 is committed. | n4’s message carries its commit index.",
+        "n3 and n5 learn from n4 that entry 3 is committed. | n4’s message carries its commit index.",
         "Partition healed. |",
         "n3, n4 and n5 reject n1, the leader of an old term. | n1 sends term 1, but n3, n4 and n5 are in term 2.",
         "n1 sees the higher term 2 and becomes a follower. | n4’s message has term 2, and n1 was in term 1.",
-        "n4 sends n2 the unconfirmed entries 2 and 3. | n2’s nextIndex is 2.",
-        "n4 sends n1 the unconfirmed entries 2 and 3. | n1’s nextIndex is 2.",
+        "n4 sends entries 2 and 3, which n2 has not confirmed. | n2’s nextIndex is 2.",
+        "n4 sends entries 2 and 3, which n1 has not confirmed. | n1’s nextIndex is 2.",
         "n2 replaces its conflicting entry 2. | Entry 1 matches in term 1. At entry 2, n4 has term 2, and n2 had 1.",
       ]
     `);
@@ -301,7 +301,7 @@ describe('the steps of', () => {
     expect(captionsOf(steps).at(-1)).toMatchInlineSnapshot(
       `"n1 cannot yet commit entry 2, of an earlier term. | It is on 2 of 3, but it is of term 2, and n1 leads term 3."`,
     );
-    expect(captionsOf(steps).filter((caption) => caption.includes('unconfirmed'))).toEqual([]);
+    expect(captionsOf(steps).filter((caption) => caption.includes('not confirmed'))).toEqual([]);
     expect(marksOf(run)).toMatchInlineSnapshot(`
       [
         "n1 2:2",
@@ -380,7 +380,7 @@ describe('a click on a phase shows', () => {
     }));
     expect(await linesOfPhases(openInlineRun(SCENARIO, journal, 3_050_000), 'write')).toMatchInlineSnapshot(`
       [
-        "asked: n2 forwards the request to the leader, n1.",
+        "asked: n2 forwards the request to n1: only the leader decides.",
         "replicating: n2, n3, n4 and n5 append entry 3, as entry 2 matches.",
         "committed: n1 commits entry 3.",
         "answered: The request succeeded.",

@@ -75,7 +75,7 @@ it('marks the compared cells of a vote, a rejection, an overwrite and a commit, 
   expect(marks()).toEqual(['n2:3 equal', 'n3:3']);
   expect(all('[data-discarded] > [aria-hidden]').map((part) => part.textContent)).toEqual(['4–5', '2', '2']);
   await stepTo('leaderCommit');
-  expect([marks(), all('[data-count="6"]')[0]?.textContent]).toEqual([['n2:6', 'n3:6'], '2 of 3: a majority']);
+  expect([marks(), all('[data-count="6"]')[0]?.textContent]).toEqual([['n2:6', 'n3:6'], '2 of 3 confirmed: a majority']);
   await stepTo('appendCommit');
   expect(nextIndexes()).toEqual([]);
 });

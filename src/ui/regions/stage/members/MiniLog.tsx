@@ -50,10 +50,10 @@ export function MiniLog({ member, log, sizes }: MiniLogProps) {
           highlighted={highlighted.entries.includes(`${cell.term}/${cell.index}`)}
         />
       ))}
+      <StepMarks member={member} cells={cells} pitch={pitch} height={height} />
       {commitIndex !== undefined && committedCells !== undefined && (
         <CommitBar commitIndex={commitIndex} x={committedCells * pitch - GAP} pitch={pitch} height={height} animates={animates} />
       )}
-      <StepMarks member={member} cells={cells} pitch={pitch} height={height} />
     </g>
   );
 }
@@ -71,7 +71,7 @@ function StepMarks({ member, cells, pitch, height }: StepMarksProps) {
         <g key={index} transform={`translate(${round(i * pitch)} 0)`} className={styles.mark} data-marked-index={index}>
           <MarkOutline x={1} y={1} width={width - 2} height={height - 2} rx={2} />
           {mark.sign && (
-            <g transform={`translate(${round(width + 1)} ${height - 1}) scale(${round(height / 28)})`}>
+            <g transform={`translate(${round(width + GAP / 2)} ${height}) scale(${round(height / 32)})`}>
               <SignShape sign={mark.sign.is} />
             </g>
           )}
