@@ -165,3 +165,11 @@ test('a link has a closed console only if it ends before the closing', async () 
   page.run().seek(3.5 * SECOND);
   expect(linkedPrograms()).toEqual([undefined, 'watch k']);
 });
+
+test('autosave sees the calls of a program in a new branch before its console has resumed it', async () => {
+  const page = await openWithWatch();
+  const seen: unknown[] = [];
+  page.app.runs.subscribe(({ run }) => seen.push(page.app.sessions(run)?.tabs[1]?.session.running?.calls));
+  await page.branchAt(3.5 * SECOND, () => page.app.actions.stop(3));
+  expect(seen).toEqual([[1]]);
+});
