@@ -51,6 +51,7 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['click', 'button Store'],
     ['click', 'button Add a note or question'],
     ['click', 'label In English and 中文'],
+    ['click', 'button Save'],
     ['pause'],
     ['reload'],
   ],

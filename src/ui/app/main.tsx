@@ -69,7 +69,7 @@ const resumes = resumesStoredRun(params);
 if (givenSeed !== undefined) selectSeededKeys();
 if (WEB_STORAGE.memberPlacement.read() === 'inline') keepMembersInline();
 /** Copied, because a link is removed from the URL when it is opened. */
-const { search, hash } = window.location;
+const { pathname, search, hash } = window.location;
 const hasLink = runParamOf(hash) !== undefined;
 const seed = givenSeed ?? DEFAULT_RUN.seed;
 const element = document.getElementById('root');
@@ -93,8 +93,8 @@ else if (canStart) {
   const homework = hasLink || contentLink || embed ? undefined : embeddedAssignment();
   const linkKind = linkKindOf(window.location) ?? (homework === undefined ? undefined : 'assignment');
   if (linkKind !== undefined) showOpeningNotice(linkKind, settings.getState().language);
-  const left =
-    embed === undefined ? continuedPart(readTab(), { search, params, hasFragmentLink: hasLink || isDocumentLink(hash) }) : {};
+  const page = { address: pathname + search, params, hasFragmentLink: hasLink || isDocumentLink(hash) };
+  const left = embed === undefined ? continuedPart(readTab(), page) : {};
   const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run, adopt?: (app: AppServices) => void): AppServices => {
     respectReducedMotion(first);

@@ -12,8 +12,9 @@ import { resumesStoredRun, type UrlParams } from './urlParams.ts';
 /** The record is also written when the page unloads. This is for a tab that is duplicated, or that the browser discards; ms. */
 const WRITE_INTERVAL_MS = 1_000;
 
-export interface PageAddress {
-  readonly search: string;
+interface OpenedPage {
+  /** See `StoredTab.address`. */
+  readonly address: string;
   readonly params: UrlParams;
   /** It has a link to a run, an assignment or a submission. */
   readonly hasFragmentLink: boolean;
@@ -23,10 +24,10 @@ export interface PageAddress {
  * The part of the tab's record that applies to a page. Work continues unless a link takes its place. The screen and the dialogs
  * return only to the page that was left.
  */
-export function continuedPart(stored: StoredTab, { search, params, hasFragmentLink }: PageAddress): StoredTab {
+export function continuedPart(stored: StoredTab, { address, params, hasFragmentLink }: OpenedPage): StoredTab {
   const { contentLink, preset } = params;
   const { assignment, leftViews = {}, lesson, note, lessonEditor } = stored;
-  const isOtherAddress = (stored.search ?? search) !== search;
+  const isOtherAddress = (stored.address ?? address) !== address;
   // Practice and the log editor are dialogs, below which a lesson stays.
   const replacesRun = preset !== undefined || (contentLink !== undefined && !['practice', 'logs'].includes(contentLink.kind));
   const lasting = {
@@ -100,7 +101,7 @@ export async function keepTab(app: AppServices, left: StoredTab, resumed: Promis
 }
 
 export function saveTab(app: AppServices, shown = shownIn(app)): void {
-  writeTab({ ...shown, ...app.tab.getState(), search: window.location.search });
+  writeTab({ ...shown, ...app.tab.getState(), address: window.location.pathname + window.location.search });
 }
 
 export function restoreInStartedRun(app: AppServices, { screen, note }: StoredTab): void {

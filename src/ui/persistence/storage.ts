@@ -39,7 +39,7 @@ export const parseLessonPosition = objectOf({
   isTakenOver: optional(boolean),
   isAutoplay: optional(boolean),
   isAway: (json) => optional(boolean)(json) === true,
-  /** Only in the key of earlier releases. See `StoredTab.search`. */
+  /** The page's query string, only in the key of earlier releases. */
   search: optional(string),
 });
 

@@ -49,8 +49,8 @@ const parseNote = objectOf({ draft: optional(objectOf(ANNOTATION_DRAFT)), markIn
 const parseEditor = objectOf({ draftId: optional(string), lessonId: optional(string), cursor: optional(integer) });
 
 export interface StoredTab extends Partial<Tab> {
-  /** The query string. Another one means that the user has opened another page in the tab. */
-  readonly search?: string | undefined;
+  /** The path and the query string. Others mean that the user has opened another page in the tab, such as a homework file. */
+  readonly address?: string | undefined;
   /** The note in the editor: its changed texts, and the index of the one that it replaces (-1: none). */
   readonly note?: { readonly draft?: AnnotationDraft | undefined; readonly markIndex: number } | undefined;
   readonly lessonEditor?: OverlayProps['lessonEditor'] | undefined;
@@ -61,7 +61,7 @@ export interface StoredTab extends Partial<Tab> {
 }
 
 const parseWork = objectOf({
-  search: string,
+  address: string,
   lesson: optional(parseLessonPosition),
   assignment: optional(string),
   note: optional(parseNote),
@@ -97,10 +97,11 @@ export function readTab(): StoredTab {
   const lesson = legacyLesson.read();
   const parts = { lesson, assignment: legacyAssignment.read(), note: legacyNote.read(), lessonEditor: legacyEditor.read() };
   const isLegacy = Object.values(parts).some((part) => part !== undefined);
-  return isLegacy ? { ...parts, search: lesson?.search } : (record.read() ?? {});
+  const address = lesson?.search === undefined ? undefined : window.location.pathname + lesson.search;
+  return isLegacy ? { ...parts, address } : (record.read() ?? {});
 }
 
-export function writeTab(tab: StoredTab & { readonly search: string }): void {
+export function writeTab(tab: StoredTab & { readonly address: string }): void {
   if (!record.write(tab)) return;
   for (const key of [legacyLesson, legacyAssignment, legacyNote, legacyEditor]) key.write(undefined);
 }

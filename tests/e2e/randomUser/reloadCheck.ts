@@ -1,5 +1,6 @@
 /** Checks that a reload cannot be noticed: a page that is paused and idle shows the same text before and after it. */
 import type { Page } from '@playwright/test';
+import type { Step } from './steps.ts';
 
 /** Announcements, popups, and the last automatic speed. CONTRIBUTING.md lists what a reload may change. */
 const TRANSIENT =
@@ -7,10 +8,15 @@ const TRANSIENT =
 
 const isInDialog = (text: string) => text.startsWith('dialog: ');
 
-/** Undefined: the page is playing, or its address starts afresh at every load. */
-export async function textToKeep(page: Page): Promise<readonly string[] | undefined> {
+/**
+ * Undefined: the page is not idle, its address starts afresh at every load, or the reload may end a pipeline, as it should.
+ * @param steps those before the reload
+ */
+export async function textToKeep(page: Page, steps: readonly Step[]): Promise<readonly string[] | undefined> {
+  const sinceReload = steps.slice(steps.findLastIndex(([type]) => type === 'reload') + 1);
+  if (sinceReload.some((step) => step[0] === 'type' && step[1].includes('|'))) return undefined;
   if (/[?&](seed|embed)=/.test(page.url())) return undefined;
-  if (!(await isPaused(page))) return undefined;
+  if (!(await isPaused(page)) || (await isTyping(page))) return undefined;
   const text = await idleText(page);
   if (text.length === 0) throw new Error('the page shows no text');
   return (await isPaused(page)) ? text : undefined;
@@ -23,6 +29,13 @@ export async function changesSince(page: Page, before: readonly string[]): Promi
   const added = without(after, before);
   const quote = (texts: readonly string[]) => JSON.stringify(texts).slice(0, 600);
   return lost.length + added.length === 0 ? [] : [`noticeable reload: lost ${quote(lost)}, added ${quote(added)}`];
+}
+
+/** The console's suggestions follow the line in its prompt. */
+function isTyping(page: Page): Promise<boolean> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll<HTMLInputElement>('[data-pane] input')].some(({ value }) => value !== ''),
+  );
 }
 
 function isPaused(page: Page): Promise<boolean> {

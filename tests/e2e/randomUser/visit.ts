@@ -57,7 +57,7 @@ export async function visit(
     for (let step = nextStep(seen); step !== undefined && findings.length === 0; step = nextStep(seen)) {
       watchdog.refresh();
       steps.push(step);
-      const textBefore = step[0] === 'reload' ? await textToKeep(page) : undefined;
+      const textBefore = step[0] === 'reload' ? await textToKeep(page, steps.slice(0, -1)) : undefined;
       await perform(page, pageUrl, step, seen?.controls ?? []);
       if (page.url() === 'about:blank') continue;
       if (textBefore !== undefined) for (const finding of await changesSince(page, textBefore)) report(finding);

@@ -173,7 +173,7 @@ const CONTRACTS: Readonly<Record<Exclude<keyof typeof WEB_STORAGE, keyof typeof 
   pendingBranchesVersion1: branchBuffer(session('branches.tail'), WEB_STORAGE.pendingBranchesVersion1),
   tabState: {
     at: session('tab.state'),
-    write: (markIndex) => writeTab({ search: '', note: { draft: DRAFT, markIndex } }),
+    write: (markIndex) => writeTab({ address: '', note: { draft: DRAFT, markIndex } }),
     read: () => readTab().note,
     isWork: true,
   },
@@ -261,10 +261,10 @@ test('every key has a contract or is text, and docs/hosting.md lists it', () => 
 });
 
 test('the keys that earlier releases used for a tab move into its record', () => {
-  writeTab({ search: '?stale' });
+  writeTab({ address: '?stale' });
   for (const name of ['legacyLesson', 'legacyEditor', 'legacyNote'] as const) CONTRACTS[name].write(1);
   WEB_STORAGE.legacyAssignment.write('digest');
-  writeTab({ ...readTab(), search: '' });
+  writeTab({ ...readTab(), address: '' });
   expect([...areas.sessionStorage.keys()]).toEqual(['etcdscope.tab.state']);
   expect(readTab()).toMatchObject({
     lesson: { id: 'L01' },
@@ -277,9 +277,9 @@ test('the keys that earlier releases used for a tab move into its record', () =>
 test('a screen that cannot be read does not cost the tab its work', () => {
   areas.sessionStorage.set(
     'etcdscope.tab.state',
-    JSON.stringify({ search: '', assignment: 'digest', screen: { view: 7 }, leftViews: { a: 7 } }),
+    JSON.stringify({ address: '', assignment: 'digest', screen: { view: 7 }, leftViews: { a: 7 } }),
   );
-  expect(readTab()).toEqual({ search: '', assignment: 'digest', leftViews: {} });
+  expect(readTab()).toEqual({ address: '', assignment: 'digest', leftViews: {} });
 });
 
 describe.each(Object.entries(CONTRACTS))('%s', (name, { at: [area, key], write, read, isWork, warnsOnUnload, hasEntries }) => {

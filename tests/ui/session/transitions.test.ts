@@ -180,7 +180,8 @@ async function reload(old: AppServices, search = ''): Promise<AppServices> {
 }
 
 const TAB_KEY = 'etcdscope.tab.state';
-const leftAt = (search: string) => continuedPart(readTab(), { search, params: readUrlParams(search), hasFragmentLink: false });
+const leftAt = (search: string) =>
+  continuedPart(readTab(), { address: location.pathname + search, params: readUrlParams(search), hasFragmentLink: false });
 
 /** Takes all the steps of the page's start. */
 async function reloadAndResume(old: AppServices, search = ''): Promise<AppServices> {
@@ -331,9 +332,9 @@ describe('a reload', () => {
     openPractice(old, ['vote']);
     saveTab(old);
     const seeded = continuedPart(
-      { ...readTab(), search: '?seed=7' },
+      { ...readTab(), address: '?seed=7' },
       {
-        search: '?seed=7',
+        address: '?seed=7',
         params: readUrlParams('?seed=7'),
         hasFragmentLink: false,
       },

@@ -43,7 +43,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     'noteEditor.opensStore',
     mark === 'new' ? arrangement.getState().view === 'store' : openedStore,
   );
-  const [error, setError] = useState<DraftError>();
+  const [error, setError] = useKeptState<DraftError | undefined>('noteEditor.error', undefined);
   const now = useTimedFrame(() => shownTime(run));
   const [chosen, setChosen] = useKeptState('noteEditor.time', mark === 'new' ? undefined : mark.at);
   // A new annotation follows the playhead.
