@@ -3,7 +3,7 @@ import { deepEqual, memberName } from '../base/index.ts';
 import { brokenUse, type PlaybackStep, type StepDecision, type StepSubject, type StepUse } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { termsFor } from './en/simpleTerms.ts';
-import type { Members, StepLines, StepWording } from './en/stepWording.ts';
+import type { Members, NamedEntry, StepLines, StepWording } from './en/stepWording.ts';
 import { formatAction, simplifyAction } from './formatAction.ts';
 import type { HeadlineTexts } from './formatHeadline.ts';
 import { explainUse } from './formatRule.ts';
@@ -17,6 +17,9 @@ export interface StepStyle {
   clock(time: number): string;
   /** The lines for a call's result, if it has one. */
   resultOf?(call: number): HeadlineTexts | undefined;
+  entryOf?(term: number, index: number): NamedEntry | undefined;
+  /** The words that the list of changes has for the fault at this time. They name its links. */
+  faultAt?(time: number): string | undefined;
   /** The state that a fault has led to. It is the small line of that fault's step. */
   readonly consequence?: string | undefined;
   /** Use only the terms of Raft that the introduction teaches. */
@@ -49,6 +52,7 @@ function decisionLines(messages: Messages, alike: readonly [StepDecision, ...Ste
     same: membersOf(messages, same),
     from: memberName(decision.from),
     words: termsFor(style.isSimple === true),
+    entryOf: (term, index) => style.entryOf?.(term, index),
   };
   // Each rule's function takes that rule's use, which the type checker cannot correlate.
   const lines = steps.uses[use.rule] as (use: StepUse, wording: StepWording) => StepLines;
@@ -67,18 +71,18 @@ function membersOf({ rules }: Messages, decisions: readonly StepDecision[]): Mem
 
 function eventLines(messages: Messages, subject: StepSubject & { readonly type: 'event' }, style: StepStyle): StepLines {
   const { steps, headline } = messages;
-  const { reason, endedCall } = subject;
-  const result = endedCall === undefined ? undefined : style.resultOf?.(endedCall);
+  const { reason, call } = subject;
+  const result = call === undefined ? undefined : style.resultOf?.(call);
   if (result !== undefined) return [result.statement, result.reason];
   const client = messages.clientName(subject.client, 'start');
   const why = formatWhy(messages, style.clock);
   switch (reason.type) {
-    case 'action':
+    case 'action': {
       if (reason.action.is === 'call') return [steps.call(client, reason.action.text)];
-      return [
-        headline.sentence(formatAction(messages, simplifyAction(reason.action, style.isSimple)).done),
-        style.consequence ?? '',
-      ];
+      const fault =
+        style.faultAt?.(reason.occurredAt) ?? formatAction(messages, simplifyAction(reason.action, style.isSimple)).done;
+      return [headline.sentence(fault), style.consequence ?? ''];
+    }
     case 'boot':
       return steps.boot(memberName(reason.member), reason.term, reason.lastIndex);
     case 'watchEvent':

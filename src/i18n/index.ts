@@ -8,6 +8,7 @@ export type { ClientName } from './en/clientName.ts';
 export { en as ENGLISH } from './en/index.ts';
 export { plural } from './en/lists.ts';
 export { formatRange } from './en/ruleUseParts.ts';
+export type { NamedEntry } from './en/stepWording.ts';
 export * from './figureQuestions.ts';
 export { formatAction } from './formatAction.ts';
 export { formatDiagnosis, formatRemedies } from './formatDiagnosis.ts';

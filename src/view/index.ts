@@ -93,7 +93,7 @@ export type { CallPhase, RequestState } from './frame/callPhase.ts';
 export type { Change, VoterShortage } from './frame/changeTypes.ts';
 export { initialConfig } from './frame/configFrame.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
-export { entryText, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
+export { entryText, isLeaseExpiry, isLeaseRevoke, isRequestOrInternalWrite } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
@@ -219,7 +219,7 @@ export { autoSpeedOf, earliestDeadline, speedModeOf, type Waits } from './speed/
 export { stepLimitOf } from './speed/stepLimit.ts';
 export * from './stageSelectors.ts';
 export { nextStep, previousStep } from './steps/findStep.ts';
-export { type PhaseTarget, phaseStep, phaseTargetOf } from './steps/phaseStep.ts';
+export { type PhaseTarget, phaseStep, phaseTargetOf, visitedPhaseOf } from './steps/phaseStep.ts';
 export type { PlaybackStep, StepDecision, StepSubject } from './steps/step.ts';
 export {
   type CountMark,

@@ -29,7 +29,7 @@ test('steps go forward to decisions and rows, and back; a paused page paints not
 
   const caption = page.locator('[data-step] h2');
   await test.step('the large line says what the step does, and is announced', async () => {
-    await expect(caption).toHaveText('Leader n4 appends the request as entry 15.');
+    await expect(caption).toHaveText(/^Leader n4 appends entry 15: put /);
     await expect.poll(() => lastAnnouncement(page)).toContain(await caption.innerText());
   });
 

@@ -45,6 +45,20 @@ test('a commit has its own lines, is marked in both kinds of log, and is still t
   await ready(page);
   await expect(largeLine(page)).toHaveText(statement);
 
+  await test.step('the step of a phase in the past is there after a reload too', async () => {
+    await page.locator('[data-phase="asked"]').click();
+    await expect(headline(page)).toHaveAttribute('data-step', 'forwarding');
+    await whenAutosaving(page);
+    await page.reload();
+    await ready(page);
+    await expect(headline(page)).toHaveAttribute('data-step', 'forwarding');
+    await stepTo(page, 'appendNew');
+    await page.reload();
+    await ready(page);
+    await expect(headline(page)).toHaveAttribute('data-step', 'appendNew');
+    await stepTo(page, 'leaderCommit');
+  });
+
   await headline(page).getByRole('button', { name: 'Why?' }).click();
   await expect(page.locator('section[data-panel="inspector"]').getByRole('heading', { name: /^Why .* committed/ })).toBeVisible();
 });

@@ -128,7 +128,7 @@ test.each([2, 3])('ignoring an old leader is called a departure from Figure 2, w
   expect(why({ type: 'quorum', member: 1 }, TEXTS.zh)).toContain('按图 2 应当响应');
   const log = eventLogOf(sourceOf({ run }).history);
   const step = nextStep(log, 8.2 * SECOND, run.kernel.now);
-  expect(step?.subject).toMatchObject({ use: { rule: 'appendTerm', isAnswered: false } });
+  expect(step?.subject).toMatchObject({ alike: [{ use: { rule: 'appendTerm', isAnswered: false } }] });
   expect(previousStep(log, run.kernel.now, 0)).toEqual(step);
 });
 

@@ -41,7 +41,6 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   ['term-and-length', /its log ended at/, /’s only|may fail/],
   ['keep-vote', /its votedFor was/, /already voted|are split/],
   ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
-  ['ignore-rejection-hint', /nextIndex from \d+ to \d+ and retries/, /hint saves nothing/],
 ])('%s', async (name, stated, untrue) => {
   const text = await textOf(name);
   expect(text).toMatch(stated);

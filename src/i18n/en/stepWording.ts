@@ -17,6 +17,13 @@ export interface StepWording {
   /** The name of the sender of the message that they have handled. */
   readonly from: string;
   readonly words: ChooseWords;
+  entryOf(term: number, index: number): NamedEntry | undefined;
+}
+
+export interface NamedEntry {
+  readonly command: string;
+  /** The leader has proposed it, to revoke a lease that has expired. */
+  readonly isExpiry: boolean;
 }
 
 /** Without a small line, the rule's own sentence in ruleUses.ts gives the reason. */

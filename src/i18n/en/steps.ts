@@ -24,8 +24,9 @@ import {
 } from './stepWording.ts';
 import { duration } from './whyWording.ts';
 
+const verb = ({ isPlural }: Members, one: string, many = one.slice(0, -1)): string => (isPlural ? many : one);
 /** The members with the form of the verb that agrees with them. */
-const does = ({ names, isPlural }: Members, one: string, many = one.slice(0, -1)): string => `${names} ${isPlural ? many : one}`;
+const does = (members: Members, one: string, many?: string): string => `${members.names} ${verb(members, one, many)}`;
 const has = (members: Members): string => does(members, 'has', 'have');
 const itHas = ({ isPlural }: Members): string => (isPlural ? 'they have' : 'it has');
 const its = ({ isPlural }: Members): string => (isPlural ? 'their' : 'its');
@@ -44,13 +45,14 @@ const place = ({ index }: { readonly index: number }, { words }: StepWording): s
 const preVote = ({ words }: StepWording): string => words('pre-vote', 'trial vote');
 
 function timeout(use: RuleUseOf<'followerTimeout' | 'candidateTimeout'>, w: StepWording): StepLines {
+  const { all, same } = w;
   const election = ruleUseIn(w.decision, 'startElection');
-  const next = election ? `runs for term ${election.term}` : `starts a ${preVote(w)}`;
-  const large = `${w.all.names} times out${use.rule === 'candidateTimeout' ? ' again' : ''} and ${next}.`;
-  if (use.isForced) return [large, 'The user has made its timer run out.'];
-  if (use.rule === 'candidateTimeout') return [large, `Its last attempt has not won within ${duration(use.timeout)}.`];
-  if (use.leader === 0) return [large, `It knows no leader, and its timer of ${duration(use.timeout)} has run out.`];
-  return [large, `It has not heard from leader ${name(use.leader)} for ${duration(use.silence)}.`];
+  const next = election ? `${verb(all, 'runs')} for term ${election.term}` : `${verb(all, 'starts')} a ${preVote(w)}`;
+  const large = `${does(all, 'times')} out${use.rule === 'candidateTimeout' ? ' again' : ''} and ${next}.`;
+  if (use.isForced) return [large, `The user has triggered the timeout of ${same.names}.`];
+  if (use.rule === 'candidateTimeout') return [large, `${has(same)} not won within ${duration(use.timeout)}.`];
+  if (use.leader === 0) return [large, `${does(same, 'knows')} no leader, and the timer of ${duration(use.timeout)} has run out.`];
+  return [large, `${has(same)} not heard from leader ${name(use.leader)} for ${duration(use.silence)}.`];
 }
 
 function vote({ isGranted, isPreVote }: RuleUseOf<'voteUpToDate'>, { all, from }: StepWording): string {
@@ -63,7 +65,8 @@ function lastEntries({ candidateLast: theirs, ownLast: own }: RuleUseOf<'voteUpT
   if (theirs.index === 0) return `${from} has no entries, and ${has(same)} ${own.index}.`;
   if (theirs.term !== own.term) return `The last terms decide: ${from} has ${theirs.term}, and ${has(same)} ${own.term}.`;
   if (theirs.index === own.index) return `${has(same)} the same last entry as ${from}: entry ${own.index}, of term ${own.term}.`;
-  return `The last terms are both ${own.term}, so length decides: ${from} has ${plural(theirs.index, 'entry', 'entries')}, and ${has(same)} ${own.index}.`;
+  const lengths = `${from} has ${plural(theirs.index, 'entry', 'entries')}, and ${has(same)} ${own.index}`;
+  return `${does(same, 'ends')} in term ${own.term} like ${from}, so length decides: ${lengths}.`;
 }
 
 const oldTerm = ({ term, currentTerm }: RuleUseOf<'voteTerm' | 'appendTerm' | 'snapshotTerm'>, { same, from }: StepWording) =>
@@ -100,8 +103,8 @@ const uses: StepUseTexts = {
   followerTimeout: timeout,
   candidateTimeout: timeout,
   startElection: ({ term }, w) => [
-    `${w.all.names} wins the ${preVote(w)} and runs for term ${term}.`,
-    'It votes for itself, and asks the others for their votes.',
+    `${does(w.all, 'wins')} the ${preVote(w)} and ${verb(w.all, 'runs')} for term ${term}.`,
+    'A candidate votes for itself, and asks the others for their votes.',
   ],
   voteTerm: (use, w) => [
     `${does(w.all, ruleUseIn(w.decision, 'ignoredOldVote') ? 'ignores' : 'refuses')} ${w.from}, whose term is too old.`,
@@ -122,10 +125,11 @@ const uses: StepUseTexts = {
     lastEntries(use, w),
   ],
   winElection({ term, tally, config }, { all, decision }) {
+    const voters = `${tally.granted.length === 1 ? 'vote' : 'votes'} of ${names(tally.granted.toSorted())}`;
     const noOp = ruleUseIn(decision, 'noOp');
     return [
-      `${all.names} wins term ${term} with ${share(tallyOf(config, tally.granted))} votes.`,
-      `It has the ${tally.granted.length === 1 ? 'vote' : 'votes'} of ${names(tally.granted.toSorted())}.${noOp ? ` It appends the empty entry ${noOp.entry.index}.` : ''}`,
+      `${does(all, 'wins')} term ${term} with ${share(tallyOf(config, tally.granted))} votes${all.isPlural ? ' each' : ''}.`,
+      `${name(decision.member)} has the ${voters}.${noOp ? ` It appends the empty entry ${noOp.entry.index}.` : ''}`,
     ];
   },
   campaignLost: ({ tally }, { all }) => [
@@ -133,7 +137,7 @@ const uses: StepUseTexts = {
     `Without ${names(tally.rejected.toSorted())} it cannot win, so it is a follower again.`,
   ],
   leaderFound: ({ term }, { all, from }) => [
-    `${does(all, 'gives')} up and ${all.isPlural ? 'follow' : 'follows'} the leader, ${from}.`,
+    `${does(all, 'gives')} up and ${verb(all, 'follows')} the leader, ${from}.`,
     `${from} has already won term ${term}.`,
   ],
   higherTerm: ({ term, currentTerm, role }, { all, same, from }) => [
@@ -148,15 +152,19 @@ const uses: StepUseTexts = {
         `${all.names} ${words('steps down', 'stops leading')}: it hears too few members.`,
         `Within ${words('an election timeout', 'its time limit')}, it has counted only ${names(use.active)}.`,
       ];
-    return [`${does(all, 'ignores')} ${from}: ${use.leader === decision.member ? 'it is the' : `${itHas(all)} a`} leader.`];
+    const why =
+      use.leader === decision.member
+        ? 'it is the leader'
+        : `${verb(all, 'it still follows', 'they still follow')} ${name(use.leader)}`;
+    return [`${does(all, 'ignores')} ${from}: ${why}.`];
   },
 
-  clientCommand({ entries: appended, term }, { all, decision }) {
+  clientCommand({ entries: appended, term }, { all, decision, entryOf }) {
     const followers = ruleUseIn(decision, 'replicate')?.sent.map(({ to }) => to) ?? [];
-    return [
-      `Leader ${all.names} appends the request as ${entries(appended)}.`,
-      `The entry has the leader’s term, ${term}${followers.length > 0 ? `, and goes to ${names(followers)}` : ''}.`,
-    ];
+    const small = `The entry has the leader’s term, ${term}${followers.length > 0 ? `, and goes to ${names(followers)}` : ''}.`;
+    const entry = appended.first === appended.last ? entryOf(term, appended.last) : undefined;
+    if (entry?.isExpiry) return [`A lease has expired, so ${all.names} revokes it in ${entries(appended)}.`, small];
+    return [`Leader ${all.names} appends ${entries(appended)}${entry ? `: ${entry.command}` : ''}.`, small];
   },
   forwarding: (use, { all }) =>
     use.step === 'forwarded'

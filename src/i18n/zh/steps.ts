@@ -39,11 +39,12 @@ function share({ counts }: Pick<CountMark, 'counts'>, unit = '个'): string {
 function timeout(use: RuleUseOf<'followerTimeout' | 'candidateTimeout'>, w: StepWording): StepLines {
   const election = ruleUseIn(w.decision, 'startElection');
   const next = election ? `竞选任期 ${election.term}` : spaced`发起${preVote(w)}`;
-  const large = `${w.all.names} ${use.rule === 'candidateTimeout' ? '再次' : ''}超时，${next}。`;
-  if (use.isForced) return [large, '用户让计时器提前到期。'];
-  if (use.rule === 'candidateTimeout') return [large, `上一次尝试在 ${duration(use.timeout)} 内没有胜出。`];
-  if (use.leader === 0) return [large, `不知道谁是 Leader，${duration(use.timeout)} 的计时器已到期。`];
-  return [large, `已有 ${duration(use.silence)} 没收到 Leader ${name(use.leader)} 的消息。`];
+  const large = spaced`${w.all.names}${use.rule === 'candidateTimeout' ? '再次' : ''}超时，${next}。`;
+  const who = w.same.names;
+  if (use.isForced) return [large, `用户触发了 ${who} 的超时。`];
+  if (use.rule === 'candidateTimeout') return [large, `${who} 在 ${duration(use.timeout)} 内没有胜出。`];
+  if (use.leader === 0) return [large, `${who} 不知道谁是 Leader，${duration(use.timeout)} 的计时器已到期。`];
+  return [large, `${who} 已有 ${duration(use.silence)} 没收到 Leader ${name(use.leader)} 的消息。`];
 }
 
 function vote({ isGranted, isPreVote }: RuleUseOf<'voteUpToDate'>, { all, from }: StepWording): string {
@@ -56,7 +57,7 @@ function lastEntries({ candidateLast: theirs, ownLast: own }: RuleUseOf<'voteUpT
   if (theirs.index === 0) return `${from} 的日志为空，而 ${same.names} 有 ${own.index} 个条目。`;
   if (theirs.term !== own.term) return `先比末尾条目的任期：${from} 是 ${theirs.term}，${same.names} 是 ${own.term}。`;
   if (theirs.index === own.index) return `${from} 和 ${same.names} 的日志都止于条目 ${own.index}（任期 ${own.term}）。`;
-  return `末尾任期都是 ${own.term}，再比长度：${from} 是 ${theirs.index}，${same.names} 是 ${own.index}。`;
+  return `${same.names} 和 ${from} 的末尾任期都是 ${own.term}，再比长度：${from} 是 ${theirs.index}，${same.names} 是 ${own.index}。`;
 }
 
 const oldTerm = ({ term, currentTerm }: RuleUseOf<'voteTerm' | 'appendTerm' | 'snapshotTerm'>, { same, from }: StepWording) =>
@@ -108,8 +109,8 @@ const uses: StepUseTexts = {
   winElection({ term, tally, config }, { all, decision }) {
     const noOp = ruleUseIn(decision, 'noOp');
     return [
-      spaced`${all.names}以${share(tallyOf(config, tally.granted), '票')}赢得任期 ${term}。`,
-      `选票来自 ${names(tally.granted.toSorted())}。${noOp ? `随即追加空条目 ${noOp.entry.index}。` : ''}`,
+      spaced`${all.names}${all.isPlural ? '各' : ''}以${share(tallyOf(config, tally.granted), '票')}赢得任期 ${term}。`,
+      `${name(decision.member)} 的选票来自 ${names(tally.granted.toSorted())}。${noOp ? `随即追加空条目 ${noOp.entry.index}。` : ''}`,
     ];
   },
   campaignLost: ({ tally }, { all }) => [
@@ -129,15 +130,17 @@ const uses: StepUseTexts = {
         `${all.names} 卸任 Leader：能联系上的节点太少。`,
         `在${words('一个选举超时', '限定时间')}内，活跃的节点只有 ${names(use.active)}。`,
       ];
-    return [spaced`${all.names}忽略 ${from}：${use.leader === decision.member ? '自己就是' : '仍有'} Leader。`];
+    return [
+      spaced`${all.names}忽略 ${from}：${use.leader === decision.member ? '自己就是 Leader' : `仍在跟随 ${name(use.leader)}`}。`,
+    ];
   },
 
-  clientCommand({ entries: appended, term }, { all, decision }) {
+  clientCommand({ entries: appended, term }, { all, decision, entryOf }) {
     const followers = ruleUseIn(decision, 'replicate')?.sent.map(({ to }) => to) ?? [];
-    return [
-      `Leader ${all.names} 把请求追加为${entries(appended)}。`,
-      `条目记下当前任期 ${term}${followers.length > 0 ? `，并发往 ${names(followers)}` : ''}。`,
-    ];
+    const small = `条目记下当前任期 ${term}${followers.length > 0 ? `，并发往 ${names(followers)}` : ''}。`;
+    const entry = appended.first === appended.last ? entryOf(term, appended.last) : undefined;
+    if (entry?.isExpiry) return [`租约已过期，${all.names} 追加${entries(appended)} 来撤销该租约。`, small];
+    return [`Leader ${all.names} 追加${entries(appended)}${entry ? `：${entry.command}` : ''}。`, small];
   },
   forwarding: (use, { all }) =>
     use.step === 'forwarded'
@@ -191,7 +194,7 @@ const uses: StepUseTexts = {
       `${matches}在条目 ${conflict.index} 处，${w.from} 是任期 ${conflict.term}，${w.same.names} 原本是 ${conflict.ownTerm}。`,
     ];
   },
-  appendSucceeded: ({ follower, matchIndex }, { all }) => [`${all.names} 认定 ${name(follower)} 已有条目 ${matchIndex}。`],
+  appendSucceeded: ({ follower, matchIndex }, { all }) => [`${all.names} 认定 ${name(follower)} 确认了条目 ${matchIndex}。`],
   leaderCommit: commit,
   appendCommit: ({ after }, { all, from, words }) => [
     spaced`${all.names}从 ${from} 得知条目 ${after} 已提交。`,
@@ -208,7 +211,7 @@ const uses: StepUseTexts = {
     `${name(to)} 需要条目 ${firstIndex} 之前的日志，而 ${all.names} 已不再保留。`,
   ],
   snapshotTerm: (use, w) => [spaced`${w.all.names}忽略旧任期的 Leader ${w.from}。`, oldTerm(use, w)],
-  snapshotRetain: ({ snapshot }, { all }) => [`${all.names} 保留日志：自己已有条目 ${snapshot.index}。`],
+  snapshotRetain: ({ snapshot }, { all }) => [`${all.names} 保留日志：其中已包含条目 ${snapshot.index}。`],
   snapshotReplace: ({ snapshot, lastIndex }, { all, from, words }) => [
     `${all.names} 用 ${from} 的${words('快照', '数据')}替换自己的日志。`,
     `其中包含到条目 ${snapshot.index} 为止的内容，而原有日志只到 ${lastIndex}。`,
@@ -234,7 +237,7 @@ const uses: StepUseTexts = {
   configAtApply(use, { all, from }) {
     if (use.step === 'applied') return [spaced`${all.names}应用条目 ${use.index} 的成员变更。`];
     if (use.step === 'cannotCampaign') return [`${all.names} 不能发起选举。`];
-    return [`${all.names} 忽略 ${from}：${use.step === 'notMember' ? all.names : from} 不在成员列表中。`];
+    return [`${all.names} 忽略 ${from}：${use.step === 'notMember' ? all.names : from} 不在集群配置中。`];
   },
 };
 

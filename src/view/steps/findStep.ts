@@ -8,7 +8,7 @@ import { IMPORTANCE, importanceOfUse } from '../rules/importance.ts';
 import { causeOf, reasonOf } from '../why/eventReasons.ts';
 import type { PlaybackStep, StepDecision, StepSubject } from './step.ts';
 import { type StepItem, stepContents } from './stepContents.ts';
-import { likenessOf, type StepUse } from './stepUse.ts';
+import { campaignLikenessOf, responseLikenessOf, type StepUse } from './stepUse.ts';
 
 /** How far the step before is sought. */
 const MAX_STEP_LENGTH = 10 * SECOND;
@@ -66,8 +66,7 @@ export function stepOf(log: EventLog, [at, items]: StepContents, isWanted: (item
 }
 
 function keyOf(decision: StepDecision): string {
-  const { use, from } = decision;
-  return JSON.stringify([use.rule, from, likenessOf(use, decision), brokenUse(decision)?.rule]);
+  return JSON.stringify([decision.use.rule, likenessOf(decision), brokenUse(decision)?.rule]);
 }
 
 /**
@@ -75,6 +74,7 @@ function keyOf(decision: StepDecision): string {
  * than a missing one.
  */
 function instructivenessOf(use: StepUse): number {
+  if (use.rule === 'persist') return IMPORTANCE.accompanying;
   if (use.rule === 'checkQuorum' && use.step === 'voteIgnored') return IMPORTANCE.rejection;
   if (use.rule !== 'appendPrev' || use.isAccepted) return importanceOfUse(use);
   return IMPORTANCE.deletion + (use.ownTerm === undefined ? 1 : 2);
@@ -94,6 +94,11 @@ function byInstructiveness(items: readonly StepItem[]): StepDecision[] {
 
 function firstOfEachMember<Each extends Decision>(decisions: readonly Each[]): Each[] {
   return decisions.filter((decision, i) => i === decisions.findIndex(({ member }) => member === decision.member));
+}
+
+/** Is equal for the decisions that have the same large line, apart from their members' names. */
+function likenessOf(decision: StepDecision): readonly unknown[] {
+  return campaignLikenessOf(decision.use, decision) ?? [decision.from, responseLikenessOf(decision.use, decision)];
 }
 
 /** An ordinary fsync is no step of its own, so the Rules panel shows it at the next one. */
@@ -121,12 +126,14 @@ function eventSubject(log: EventLog, event: CausalEvent): StepSubject {
   const { id, at } = event;
   // The response says what a stream message contains.
   const described = (event.kind === 'delivery' && causeOf(log, event)) || event;
+  const reason = reasonOf(log, described);
+  const isResult = event.kind === 'end' || (event.kind === 'delivery' && reason.type !== 'watchEvent');
   const caller = event.kind === 'action' ? event.action : event;
   return {
     type: 'event',
     ref: { id, at },
-    reason: reasonOf(log, described),
+    reason,
     client: 'client' in caller ? caller.client : 0,
-    ...(event.kind === 'end' && { endedCall: event.call }),
+    ...(isResult && { call: event.call }),
   };
 }

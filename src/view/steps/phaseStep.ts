@@ -1,7 +1,9 @@
 /** Finds the step that stands for a phase of a request or an election, whatever else happens at that time. */
 import { type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
+import type { Frame } from '../frame/frame.ts';
 import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
-import type { RowPhase } from '../phases/phaseRow.ts';
+import { phasesOf, type RowPhase } from '../phases/phaseRow.ts';
+import { visitTimeOf } from '../phases/visitPhase.ts';
 import type { IndexRange } from '../rules/decision.ts';
 import type { AnyRule } from '../rules/ruleTable.ts';
 import { ruleUseIn } from '../rules/uses.ts';
@@ -38,6 +40,16 @@ export function phaseTargetOf(operation: TrackedOperation, { phase, from = 0, un
 const CAMPAIGN: readonly AnyRule[] = ['followerTimeout', 'candidateTimeout', 'startElection'];
 /** Each request for a vote meets one of these first. */
 const VOTE: readonly AnyRule[] = ['voteTerm', 'checkQuorum'];
+
+/** The phase whose click leads to the frame's time. Of several at one instant, it is the last. */
+export function visitedPhaseOf(frame: Frame, live: SimTime): PhaseTarget | undefined {
+  const targets = frame.operations.flatMap((operation) => {
+    const phases = phasesOf(frame, operation).filter((phase) => phase.from !== undefined);
+    const visited = phases.filter((phase) => visitTimeOf(phase, live, frame.timing) === frame.time);
+    return visited.map((phase) => phaseTargetOf(operation, phase, live));
+  });
+  return targets.at(-1);
+}
 
 type Matcher = (item: StepItem, target: PhaseTarget) => boolean;
 

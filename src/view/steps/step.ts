@@ -26,11 +26,11 @@ export interface StepDecision extends Decision {
 export type StepSubject =
   /** Decisions that one sentence describes, in the order of their members. The compared values may differ. */
   | { readonly type: 'decision'; readonly alike: readonly [StepDecision, ...StepDecision[]] }
-  /** `client` is 0 unless a client acts or gets a response. `endedCall` is the call whose result that is. */
+  /** `client` is 0 unless a client acts or gets a response. `call` is the call whose result that is, unless it is a watch event. */
   | {
       readonly type: 'event';
       readonly ref: EventRef;
       readonly reason: EventReason;
       readonly client: number;
-      readonly endedCall?: number;
+      readonly call?: number;
     };

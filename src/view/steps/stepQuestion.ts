@@ -6,7 +6,7 @@ import { countedEntry } from './stepMarks.ts';
 
 export function stepQuestion({ subject }: PlaybackStep): WhySubject | undefined {
   if (subject.type === 'decision') return decisionQuestion(subject.alike[0]);
-  if (subject.endedCall !== undefined) return { type: 'call', call: subject.endedCall };
+  if (subject.call !== undefined) return { type: 'call', call: subject.call };
   const { reason, ref } = subject;
   const isUsers = reason.type === 'action' || reason.type === 'cancelAction' || (reason.type === 'stop' && reason.how === 'crash');
   return isUsers || reason.type === 'boot' ? undefined : { type: 'event', ref };

@@ -36,7 +36,7 @@ export function notableUse(decision: Decision): StepUse | undefined {
 
 /** The use of a decision that is a step only in some situations, such as a heartbeat of an idle cluster. */
 export function routineUse(decision: Decision): StepUse | undefined {
-  return [mainUse({ ...decision, uses: decision.uses.filter(isStepUse) })].find(isStepUse);
+  return ruleUseIn(decision, 'persist') ?? [mainUse({ ...decision, uses: decision.uses.filter(isStepUse) })].find(isStepUse);
 }
 
 /** Routine traffic, and responses that are only counted, decide nothing. */
@@ -59,6 +59,8 @@ function isNotable(use: StepUse, decision: Decision): boolean {
       return use.isAnswered;
     case 'leaderCommit':
       return use.after > use.before || completesQuorum(use, decision);
+    case 'configAtApply':
+      return use.step !== 'unknownSender';
     case 'checkQuorum':
       return use.step !== 'checked' || !use.hasQuorum;
     default:
@@ -75,8 +77,15 @@ function completesQuorum(use: RuleUseOf<'leaderCommit'>, decision: Decision): bo
   return !tallyOf(use.config, others).isMet;
 }
 
-/** Is equal for the decisions that have the same large line, apart from their members' names. */
-export function likenessOf(use: StepUse, { member }: Decision): readonly unknown[] {
+/** The values in the large line of a candidate's decision; undefined for any other decision. */
+export function campaignLikenessOf(use: StepUse, decision: Decision): readonly unknown[] | undefined {
+  if (use.rule === 'winElection' && use.isWon) return [use.term, tallyOf(use.config, use.tally.granted).counts];
+  const isCampaign = use.rule === 'followerTimeout' || use.rule === 'candidateTimeout' || use.rule === 'startElection';
+  return isCampaign ? [ruleUseIn(decision, 'startElection')?.term] : undefined;
+}
+
+/** The values in the large line of any other decision, apart from the sender. With its member among them, it shares no line. */
+export function responseLikenessOf(use: StepUse, { member }: Decision): readonly unknown[] {
   switch (use.rule) {
     case 'voteUpToDate':
       return [use.candidate, use.isGranted, use.isPreVote];
@@ -96,7 +105,7 @@ export function likenessOf(use: StepUse, { member }: Decision): readonly unknown
     case 'higherTerm':
       return [use.term, use.role === 'StateFollower', use.staysLeader];
     case 'checkQuorum':
-      return use.step === 'voteIgnored' ? [use.candidate, use.leader === member] : [member];
+      return use.step === 'voteIgnored' ? [use.candidate, use.leader, use.leader === member] : [member];
     case 'configAtApply':
       return use.step === 'applied' ? [use.index] : [member];
     case 'separateHeartbeats':

@@ -1,6 +1,6 @@
 /** Moves the playhead to the next or previous step, which the historian finds in its event log (`view/steps`). Lazy-loaded. */
 import { SECOND, type StopAt } from '../../sim/index.ts';
-import type { PlaybackStep } from '../../view/index.ts';
+import { type PlaybackStep, visitedPhaseOf } from '../../view/index.ts';
 import { previousAnnotationTime } from './annotationStops.ts';
 import type { RunHistory } from './run/historyInterface.ts';
 import type { StepDirection } from './run/playbackInterface.ts';
@@ -29,12 +29,14 @@ export async function moveToStep(context: StepContext, direction: StepDirection)
   return true;
 }
 
-/** Shows the step on which the playhead already stands, if there is one. */
+/** Shows the step on which the playhead already stands, or else that of the phase in whose middle it stands. */
 export async function showStepAtPlayhead({ trace, query }: StepContext): Promise<void> {
   const playhead = trace.playhead();
   const at = playhead - (trace.publisher.state().atLive ? 1 : 0);
-  const step = await query('nextStep', at + 1, at - 1);
-  if (step?.at === at && isStillAt(trace, playhead)) trace.publisher.update({ step });
+  const target = visitedPhaseOf(trace.frameBuilder.frame, trace.recording.live);
+  const next = await query('nextStep', at + 1, at - 1);
+  const step = next?.at === at ? next : target && (await query('phaseStep', target.searchEnd, target));
+  if (step !== undefined && step.at <= at && isStillAt(trace, playhead)) trace.publisher.update({ step: { ...step, at } });
 }
 
 async function seekPrevious({ trace, query }: StepContext): Promise<void> {

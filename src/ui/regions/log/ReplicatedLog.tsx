@@ -254,6 +254,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
       data-last={grid.last}
       data-form={form}
       data-has-gaps={showsProgress || marks.hasGaps || undefined}
+      data-has-signs={marks.isStepping || undefined}
       data-has-count={marks.hasGaps || undefined}
     >
       <ViewHeader className={styles.header} titleId={titleId} title={drawn.notes ? messages.log.title : messages.log.plainTitle}>

@@ -8,6 +8,7 @@ import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
 import { useIsStepping, useShowsSteps, useStepMarks } from '../../core/useStep.ts';
 
 export interface LogMarks extends StepMarks {
+  readonly isStepping: boolean;
   /** The rows have gaps for the signs, the markers and the count. That holds from step to step, so that the rows stay in place. */
   readonly hasGaps: boolean;
   /** The indexes that the log must show, and the member whose row it must show. */
@@ -18,12 +19,20 @@ export interface LogMarks extends StepMarks {
 /** @param keepsHeight there is no room for gaps */
 export function useLogMarks(keepsHeight: boolean): LogMarks {
   const marks = useStepMarks();
-  const hasGaps = useIsStepping() && !keepsHeight;
+  const isStepping = useIsStepping();
+  const hasGaps = isStepping && !keepsHeight;
   const showsRepairs = useShowsSteps();
   const repaired = useFrame((frame): readonly NextIndexMark[] => (showsRepairs ? followersUnderRepair(frame) : []), deepEqual);
   const read = useMemo(() => [...marks.cells, ...marks.nextIndexes], [marks]);
   const indexes = useMemo(() => read.map(({ index }) => index), [read]);
-  return { ...marks, nextIndexes: [...marks.nextIndexes, ...repaired], hasGaps, indexes, focusedMember: read[0]?.member };
+  return {
+    ...marks,
+    nextIndexes: [...marks.nextIndexes, ...repaired],
+    isStepping,
+    hasGaps,
+    indexes,
+    focusedMember: read[0]?.member,
+  };
 }
 
 /** Scrolls a log that is too low for its rows to that of a member, once. */

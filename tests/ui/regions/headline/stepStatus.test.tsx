@@ -19,7 +19,7 @@ async function statusesAtResults(...lines: readonly string[]): Promise<HeadlineS
     await act(() => run.goToStep('next'));
     const subject = run.state().step?.subject;
     const status = statusNow();
-    if (status && subject?.type === 'event' && subject.endedCall !== undefined) statuses.push(status);
+    if (status && subject?.type === 'event' && subject.reason.type === 'callEnded') statuses.push(status);
   }
   return statuses;
 }
@@ -74,4 +74,18 @@ it('each heartbeat of an idle cluster has its lines', async () => {
     await act(() => run.goToStep('next'));
     expect(statusNow()?.statement).toMatch(/sends heartbeats|reset their timers/);
   }
+});
+
+it('the leader’s step names the entry that it appends, and says when that is a lease’s expiry', async () => {
+  const { run, statusNow } = await openAtStart(['put a 1', 'lease grant 2']);
+  await run.advanceTo(run.live() + 4 * SECOND);
+  await act(async () => run.backToLive());
+  const lines: string[] = [];
+  while (run.playhead() > 2 * SECOND) {
+    await act(() => run.goToStep('previous'));
+    lines.push(statusNow()?.statement ?? '');
+  }
+  expect(lines).toEqual(
+    expect.arrayContaining(['Leader n1 appends entry 2: put a 1.', 'A lease has expired, so n1 revokes it in entry 4.']),
+  );
 });

@@ -6,7 +6,7 @@
 import { assert, describe, expect, it } from 'vitest';
 import { ENGLISH, formatStep, loadMessages, type Messages } from '../../../../src/i18n/index.ts';
 import { loadScene } from '../../../../src/lessons/index.ts';
-import { type Action, freshScenario, SECOND } from '../../../../src/sim/index.ts';
+import { type Action, freshScenario, type Scenario, SECOND } from '../../../../src/sim/index.ts';
 import { formatClock } from '../../../../src/ui/core/format/formatTime.ts';
 import { logEnd, logTerm, NO_STEP_MARKS, type PlaybackStep, phaseTargetOf, stepMarksOf } from '../../../../src/view/index.ts';
 import { phasesOf } from '../../../../src/view/phases/phaseRow.ts';
@@ -37,14 +37,14 @@ function openWith(...actions: readonly Action[]): Run {
 }
 
 /** The paper's cluster with these logs, in which `candidate` times out at once. */
-function openWithLogs(candidate: number, logs: readonly number[][], oneEntry = false): Run {
+function openWithLogs(candidate: number, logs: readonly number[][], changes: Partial<Scenario> = {}): Run {
   const term = Math.max(...logs.flat());
   const scenario = {
     ...freshScenario(logs.length, 1),
     boot: 'lean',
     preVote: false,
     checkQuorum: false,
-    oneEntry,
+    ...changes,
     logs: Object.fromEntries(logs.map((terms, i) => [i + 1, { terms, term, vote: 0, commit: 0 }])),
   } as const;
   return openInlineRun(scenario, [{ at: 1, order: 0, action: { type: 'electionTimeout', members: [candidate] } }], 1);
@@ -104,7 +104,7 @@ describe('the steps of', () => {
       [
         "Client 1 runs “put color blue”. |",
         "n2 forwards the request to n1: only the leader decides. | A follower cannot handle it alone.",
-        "Leader n1 appends the request as entry 2. | The entry has the leader’s term, 1, and goes to n2, n3, n4 and n5.",
+        "Leader n1 appends entry 2. | The entry has the leader’s term, 1, and goes to n2, n3, n4 and n5.",
         "n2, n3, n4 and n5 append entry 2, as entry 1 matches. | n2, n3, n4 and n5 have term 1 at prevLogIndex 1, as n1 does.",
         "n1 commits entry 2. | It has counted a majority: n1, n3 and n4.",
         "n2, n3, n4 and n5 learn from n1 that entry 2 is committed. | n1’s message carries its commit index.",
@@ -118,7 +118,7 @@ describe('the steps of', () => {
       [
         "客户端 1 执行“put color blue”。 |",
         "n2 把请求转发给 n1：只有 Leader 能决定。 | Follower 不能独自处理这个请求。",
-        "Leader n1 把请求追加为条目 2。 | 条目记下当前任期 1，并发往 n2、n3、n4、n5。",
+        "Leader n1 追加条目 2。 | 条目记下当前任期 1，并发往 n2、n3、n4、n5。",
         "n2、n3、n4、n5 追加条目 2：条目 1 匹配。 | 条目 1 与 n1 的一样，都属于任期 1。",
         "n1 提交条目 2。 | 已计入 n1、n3、n4，达到多数派。",
         "n2、n3、n4、n5 从 n1 得知条目 2 已提交。 | n1 的消息带来了 commit index。",
@@ -164,21 +164,21 @@ describe('the steps of', () => {
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
         "n1 crashes. | It keeps only what is on its disk.",
-        "n4 times out and starts a pre-vote. | It has not heard from leader n1 for 1.19 s.",
+        "n4 times out and starts a pre-vote. | n4 has not heard from leader n1 for 1.19 s.",
         "n2, n3 and n5 would vote for n4, whose log is new enough. | n2, n3 and n5 have the same last entry as n4: entry 1, of term 1.",
-        "n4 wins the pre-vote and runs for term 2. | It votes for itself, and asks the others for their votes.",
+        "n4 wins the pre-vote and runs for term 2. | A candidate votes for itself, and asks the others for their votes.",
         "n2, n3 and n5 vote for n4, whose log is new enough. | n2, n3 and n5 have the same last entry as n4: entry 1, of term 1.",
-        "n4 wins term 2 with 3 of 5 votes. | It has the votes of n2, n4 and n5. It appends the empty entry 2.",
+        "n4 wins term 2 with 3 of 5 votes. | n4 has the votes of n2, n4 and n5. It appends the empty entry 2.",
       ]
     `);
     expect(captionsOf(steps, CHINESE)).toMatchInlineSnapshot(`
       [
         "n1 宕机。 | 只有已写入磁盘的内容会保留。",
-        "n4 超时，发起 PreVote。 | 已有 1.19 s 没收到 Leader n1 的消息。",
+        "n4 超时，发起 PreVote。 | n4 已有 1.19 s 没收到 Leader n1 的消息。",
         "n2、n3、n5 愿意投票给 n4：对方的日志够新。 | n4 和 n2、n3、n5 的日志都止于条目 1（任期 1）。",
         "n4 通过 PreVote，竞选任期 2。 | 先投票给自己，再向其他节点请求选票。",
         "n2、n3、n5 投票给 n4：对方的日志够新。 | n4 和 n2、n3、n5 的日志都止于条目 1（任期 1）。",
-        "n4 以 5 票中的 3 票赢得任期 2。 | 选票来自 n2、n4、n5。随即追加空条目 2。",
+        "n4 以 5 票中的 3 票赢得任期 2。 | n4 的选票来自 n2、n4、n5。随即追加空条目 2。",
       ]
     `);
     await expectSameStepsInThePast(run, steps);
@@ -203,18 +203,18 @@ describe('the steps of', () => {
       [
         "Network partitioned. |",
         "Client 1 runs “put color red”. |",
-        "Leader n1 appends the request as entry 2. | The entry has the leader’s term, 1, and goes to n2, n3, n4 and n5.",
+        "Leader n1 appends entry 2. | The entry has the leader’s term, 1, and goes to n2, n3, n4 and n5.",
         "n2 appends entry 2, as entry 1 matches. | n2 has term 1 at prevLogIndex 1, as n1 does.",
-        "n4 times out and starts a pre-vote. | It has not heard from leader n1 for 1.19 s.",
+        "n4 times out and starts a pre-vote. | n4 has not heard from leader n1 for 1.19 s.",
         "n3 and n5 would vote for n4, whose log is new enough. | n3 and n5 have the same last entry as n4: entry 1, of term 1.",
-        "n4 wins the pre-vote and runs for term 2. | It votes for itself, and asks the others for their votes.",
+        "n4 wins the pre-vote and runs for term 2. | A candidate votes for itself, and asks the others for their votes.",
         "n3 and n5 vote for n4, whose log is new enough. | n3 and n5 have the same last entry as n4: entry 1, of term 1.",
-        "n4 wins term 2 with 3 of 5 votes. | It has the votes of n3, n4 and n5. It appends the empty entry 2.",
+        "n4 wins term 2 with 3 of 5 votes. | n4 has the votes of n3, n4 and n5. It appends the empty entry 2.",
         "n3 and n5 append entry 2, as entry 1 matches. | n3 and n5 have term 1 at prevLogIndex 1, as n4 does.",
         "n4 commits entry 2. | It has counted a majority: n3, n4 and n5.",
         "n3 and n5 learn from n4 that entry 2 is committed. | n4’s message carries its commit index.",
         "Client 1 runs “put color blue”. |",
-        "Leader n4 appends the request as entry 3. | The entry has the leader’s term, 2, and goes to n3 and n5.",
+        "Leader n4 appends entry 3. | The entry has the leader’s term, 2, and goes to n3 and n5.",
         "n3 and n5 append entry 3, as entry 2 matches. | n3 and n5 have term 2 at prevLogIndex 2, as n4 does.",
         "n4 commits entry 3. | It has counted a majority: n3, n4 and n5.",
         "The request succeeded. |",
@@ -236,9 +236,9 @@ describe('the steps of', () => {
     expect(steps.length).toBeLessThanOrEqual(12);
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
-        "n3 times out and runs for term 4. | The user has made its timer run out.",
+        "n3 times out and runs for term 4. | The user has triggered the timeout of n3.",
         "n1 and n2 vote for n3, whose log is new enough. | The last terms decide: n3 has 3, and n1 has 2.",
-        "n3 wins term 4 with 2 of 3 votes. | It has the votes of n2 and n3. It appends the empty entry 6.",
+        "n3 wins term 4 with 2 of 3 votes. | n3 has the votes of n2 and n3. It appends the empty entry 6.",
         "n2 rejects: its entry 5 is not the leader’s. | n3 has term 3 at prevLogIndex 5, and n2 has term 2.",
         "n3 backs up to entry 4 after n2’s rejection. | n2’s nextIndex drops to 4, past the entries that cannot match.",
         "n3 backs up to entry 4 after n1’s rejection. | n1’s nextIndex drops to 4, past the entries that cannot match.",
@@ -248,9 +248,9 @@ describe('the steps of', () => {
     `);
     expect(captionsOf(steps, CHINESE)).toMatchInlineSnapshot(`
       [
-        "n3 超时，竞选任期 4。 | 用户让计时器提前到期。",
+        "n3 超时，竞选任期 4。 | 用户触发了 n3 的超时。",
         "n1、n2 投票给 n3：对方的日志够新。 | 先比末尾条目的任期：n3 是 3，n1 是 2。",
-        "n3 以 3 票中的 2 票赢得任期 4。 | 选票来自 n2、n3。随即追加空条目 6。",
+        "n3 以 3 票中的 2 票赢得任期 4。 | n3 的选票来自 n2、n3。随即追加空条目 6。",
         "n2 拒绝：条目 5 与 Leader 的不同。 | 在 prevLogIndex 5 处，n3 是任期 3，n2 是任期 2。",
         "n3 被 n2 拒绝，退到条目 4 重试。 | n2 的 nextIndex 退到 4，跳过不可能匹配的条目。",
         "n3 被 n1 拒绝，退到条目 4 重试。 | n1 的 nextIndex 退到 4，跳过不可能匹配的条目。",
@@ -276,11 +276,11 @@ describe('the steps of', () => {
     const steps = await stepUntil(run, () => haveEqualLogs(run));
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
-        "n1 times out and starts a pre-vote. | The user has made its timer run out.",
-        "n4 and n5 would refuse n1: their own logs are newer. | The last terms are both 6, so length decides: n1 has 10 entries, and n4 has 11.",
-        "n1 wins the pre-vote and runs for term 8. | It votes for itself, and asks the others for their votes.",
-        "n4 and n5 refuse n1: their own logs are newer. | The last terms are both 6, so length decides: n1 has 10 entries, and n4 has 11.",
-        "n1 wins term 8 with 4 of 7 votes. | It has the votes of n1, n2, n3 and n6. It appends the empty entry 11.",
+        "n1 times out and starts a pre-vote. | The user has triggered the timeout of n1.",
+        "n4 and n5 would refuse n1: their own logs are newer. | n4 ends in term 6 like n1, so length decides: n1 has 10 entries, and n4 has 11.",
+        "n1 wins the pre-vote and runs for term 8. | A candidate votes for itself, and asks the others for their votes.",
+        "n4 and n5 refuse n1: their own logs are newer. | n4 ends in term 6 like n1, so length decides: n1 has 10 entries, and n4 has 11.",
+        "n1 wins term 8 with 4 of 7 votes. | n1 has the votes of n1, n2, n3 and n6. It appends the empty entry 11.",
         "n7 rejects: its entry 10 is not the leader’s. | n1 has term 6 at prevLogIndex 10, and n7 has term 3.",
         "n1 backs up to entry 10 after n2’s rejection. | n2’s nextIndex drops to 10, because the logs do not match there.",
         "n1 backs up to entry 5 after n3’s rejection. | n3’s nextIndex drops to 5, past the entries that cannot match.",
@@ -295,7 +295,7 @@ describe('the steps of', () => {
   });
 
   it('an entry of an earlier term, which a majority does not commit', async () => {
-    const run = openWithLogs(1, [[1, 2], [1], [1]], true);
+    const run = openWithLogs(1, [[1, 2], [1], [1]], { oneEntry: true });
     const isHeld = ({ subject }: PlaybackStep) => subject.type === 'decision' && subject.alike[0].use.rule === 'leaderCommit';
     const steps = await stepUntil(run, (all) => all.some(isHeld));
     expect(captionsOf(steps).at(-1)).toMatchInlineSnapshot(
@@ -315,6 +315,19 @@ describe('the steps of', () => {
     const steps = await stepUntil(run, () => leadersOf(run).length > 0);
     const saving = steps.flatMap(({ decisions }) => decisions.filter(({ uses }) => uses.some(({ rule }) => rule === 'persist')));
     expect(saving.map(({ member }) => member).sort()).toEqual([2, 3, 4, 5]);
+  });
+
+  it('two members that time out together', async () => {
+    const run = openWith({ type: 'electionTimeout', members: [2, 3] });
+    const steps = await stepUntil(run, (all) => all.length === 1);
+    expect(captionsOf(steps)).toEqual([expect.stringMatching(/^n2 and n3 time out and start a pre-vote\./)]);
+  });
+
+  it('a leader that ignores the hint, which backs up by one entry', async () => {
+    const run = openWithLogs(1, [[1, 1, 1], [1], [1, 1, 1]], { unsafe: ['ignore-rejection-hint'] });
+    const steps = await stepUntil(run, () => haveEqualLogs(run));
+    const reasons = captionsOf(steps).flatMap((caption) => /n2’s nextIndex drops (.*)/.exec(caption)?.[1] ?? []);
+    expect(reasons).toEqual([3, 2].map((index) => `to ${index}, because the logs do not match there.`));
   });
 
   it('a slow disk, whose fsync is a step', async () => {
@@ -351,7 +364,7 @@ describe('the steps of', () => {
   it('a lone member, whose timeouts differ only in their time', async () => {
     const run = openWith(...[1, 2, 3, 5].map((member) => ({ type: 'crash', member }) as const));
     const steps = await stepUntil(run, (all) => all.length === 8);
-    expect(captionsOf(steps).at(-1)).toMatch(/^n4 times out again .* \| At 00:0\d\.\d{3}: Its last attempt/);
+    expect(captionsOf(steps).at(-1)).toMatch(/^n4 times out again .* \| At 00:0\d\.\d{3}: n4 has not won/);
   });
 });
 

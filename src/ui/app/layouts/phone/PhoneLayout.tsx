@@ -8,6 +8,7 @@ import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useHasChallenge, useIsStarting, usePageState } from '../../../core/hooks.ts';
+import { useIsStepping } from '../../../core/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import type { PhoneTab } from '../../../core/views/viewIds.ts';
@@ -154,16 +155,27 @@ function StageTab({ grid, hasControls, hasConsole }: StageTabProps) {
   );
 }
 
+/** A step's marks need its sentences beside them. */
+function StepHeadline() {
+  return (
+    <div className={styles.stepHeadline}>
+      <Headline form="compact" sentences="shown" hasList />
+    </div>
+  );
+}
+
 function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
   const drawn = useDrawn();
   const hasChanges = useArrangement((shown) => shown.hasChanges);
   const hasData = useArrangement((shown) => shown.hasData);
+  const isStepping = useIsStepping();
   if (tab === 'time') return <PhoneTimeTab />;
   if (tab === 'store') return <LazyStore />;
   if (tab === 'inspect') return <InspectTab />;
   if (tab === 'invariants') return <LazyPanel panel={tab} />;
   return (
     <section className={styles.logTab}>
+      <ErrorBoundary>{isStepping && <StepHeadline />}</ErrorBoundary>
       <ErrorBoundary>
         <ReplicatedLog form="touch" isFreePlay={hasChanges} />
       </ErrorBoundary>
