@@ -95,6 +95,8 @@ export async function keepTab(app: AppServices, left: StoredTab, resumed: Promis
   for (const type of ['pointerdown', 'keydown', 'click'])
     window.addEventListener(type, keptStateOf(app).forgetRestored, { capture: true, once: true });
   await resumed;
+  // Only these wait for the run. Without them, what the user does while it starts is recorded at once.
+  isRestoring = (left.screen ?? left.note) !== undefined;
   await whenStarted(app.runs.getState().run);
   if (!signal.aborted) restoreInStartedRun(app, left);
   isRestoring = false;
