@@ -1,11 +1,12 @@
-/** Goes to the phase that the user has chosen, and reports it for as long as playback stays paused there. */
+/** Goes to the phase that the user has chosen, and reports it for as long as its step is shown. */
 import { type PhaseVisit, phaseTargetOf, type RowPhase, visitTimeOf } from '../../view/index.ts';
 import { useApp } from './appContext.tsx';
-import { usePageState, usePublishedFrame, useRun, useRunState } from './hooks.ts';
+import { useRun } from './hooks.ts';
+import { useStep } from './useStep.ts';
 
 /** The returned function pauses in the middle of the phase, or at the phase's step if that is later, and shows that step. */
 export function useGoToPhase(): (operation: string, phase: RowPhase) => Promise<void> {
-  const { scheduler, pageState } = useApp();
+  const { scheduler } = useApp();
   const run = useRun();
   return async (id, phase) => {
     run.pause();
@@ -16,17 +17,11 @@ export function useGoToPhase(): (operation: string, phase: RowPhase) => Promise<
     // A failed run reports itself.
     const step = target && (await run.query('phaseStep', target.searchEnd, target).catch(() => undefined));
     if (run.state().playing) return;
-    const time = Math.max(visitTimeOf(phase, live, timing), step?.at ?? 0);
-    run.showStep(step, time);
-    pageState.setState({ phaseVisit: { id, phase: phase.phase, time, run: new WeakRef(run) } });
+    run.showStep(step, Math.max(visitTimeOf(phase, live, timing), step?.at ?? 0));
     scheduler.wake();
   };
 }
 
 export function usePhaseVisit(): PhaseVisit | undefined {
-  const run = useRun();
-  const visit = usePageState(({ phaseVisit }) => phaseVisit);
-  const isThere = usePublishedFrame(({ time }) => time === visit?.time);
-  const isPausedThere = useRunState(({ playing }) => isThere && !playing);
-  return isPausedThere && visit?.run.deref() === run ? visit : undefined;
+  return useStep()?.visit;
 }

@@ -8,7 +8,6 @@ export interface PhaseVisit {
   /** The id of the operation. */
   readonly id: string;
   readonly phase: OperationPhase;
-  readonly time: number;
 }
 
 /** A round trip and an fsync take at most this many steps. */

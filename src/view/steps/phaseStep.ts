@@ -3,7 +3,7 @@ import { type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
 import { phasesOf, type RowPhase } from '../phases/phaseRow.ts';
-import { visitTimeOf } from '../phases/visitPhase.ts';
+import { type PhaseVisit, visitTimeOf } from '../phases/visitPhase.ts';
 import type { IndexRange } from '../rules/decision.ts';
 import type { AnyRule } from '../rules/ruleTable.ts';
 import { ruleUseIn } from '../rules/uses.ts';
@@ -12,8 +12,7 @@ import type { PlaybackStep, StepDecision } from './step.ts';
 import { MAX_SPREAD, type StepItem, stepContents } from './stepContents.ts';
 
 /** A phase, and what tells its decisions from those of other operations. Numbers that do not apply are 0. */
-export interface PhaseTarget {
-  readonly phase: OperationPhase;
+export interface PhaseTarget extends PhaseVisit {
   readonly from: SimTime;
   readonly until: SimTime;
   /** The steps of the phase's events are before this time. */
@@ -34,7 +33,7 @@ export function phaseTargetOf(operation: TrackedOperation, { phase, from = 0, un
   const times = { phase, from, until, searchEnd: Math.min(live, until + MAX_SPREAD + 1) };
   const request = operation.type === 'election' ? undefined : operation;
   const { index = 0, leader = 0 } = request?.entry ?? {};
-  return { ...times, member: operation.member, call: request?.call.id ?? 0, index, leader };
+  return { ...times, id: operation.id, member: operation.member, call: request?.call.id ?? 0, index, leader };
 }
 
 const CAMPAIGN: readonly AnyRule[] = ['followerTimeout', 'candidateTimeout', 'startElection'];
@@ -96,7 +95,7 @@ export function phaseStep(log: EventLog, target: PhaseTarget): PlaybackStep | un
   for (const matches of MATCHERS[target.phase]) {
     const isWanted = (item: StepItem) => item.event.at >= target.from && item.event.at <= target.until && matches(item, target);
     const found = steps.find(([, items]) => items.some(isWanted));
-    if (found !== undefined) return stepOf(log, found, isWanted);
+    if (found !== undefined) return { ...stepOf(log, found, isWanted), visit: { id: target.id, phase: target.phase } };
   }
   return undefined;
 }

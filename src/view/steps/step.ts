@@ -1,5 +1,6 @@
 /** Defines a step of Next step and Previous step. */
 import type { EventRef, SimTime } from '../../sim/index.ts';
+import type { PhaseVisit } from '../phases/visitPhase.ts';
 import type { Decision } from '../rules/decision.ts';
 import type { EventReason } from '../why/reasons.ts';
 import type { StepUse } from './stepUse.ts';
@@ -12,6 +13,8 @@ export interface PlaybackStep {
   readonly decided: readonly StepDecision[];
   /** For the Rules panel: one for each member, with the fsyncs since the step before. The subject's is the first. */
   readonly decisions: readonly Decision[];
+  /** Set if the step stands for a phase that the user has chosen. */
+  readonly visit?: PhaseVisit;
   /** The step before, so that the words can differ from that one's. Undefined: there is none nearby. */
   readonly previous: { readonly at: SimTime; readonly subject: StepSubject } | undefined;
 }

@@ -45,7 +45,7 @@ function checkTallies(run: Run, rows: readonly Row[], { id, entry, starts }: Req
   const acks = rows.filter((row) => isSend(row, MESSAGE_CODE.ack) && row.b === leader && row.term === term && row.index >= index);
   return [replicating, committed - 1, committed].filter((time) => {
     run.seek(time);
-    const tally = visitedRow(run.frame(), { id, phase: 'replicating', time })?.tally;
+    const tally = visitedRow(run.frame(), { id, phase: 'replicating' })?.tally;
     if (tally === undefined) return false;
     const arrived = acks.filter((row) => !SendRow.isLost(row) && row.time + SendRow.latency(row) <= time);
     const ownDisk = (run.frame().members[leader - 1]?.durableIndex ?? 0) >= index;

@@ -7,7 +7,6 @@ export function clearScreen({ arrangement, pageState, runs }: AppServices): void
   const { run } = runs.getState();
   pageState.getState().prompt?.clearAll();
   userStateOf(run).setState({ clearedAt: run.playhead() });
-  pageState.setState({ phaseVisit: undefined });
   if (run.state().step !== undefined) run.showStep(undefined, run.playhead());
   arrangement.dispatch({ type: 'set', ...NO_STORE_CHOICES, selected: undefined });
 }

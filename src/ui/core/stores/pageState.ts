@@ -3,8 +3,7 @@
  * lesson are controlled.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { PhaseVisit } from '../../../view/index.ts';
-import type { Action, ChallengeRules, ClientBridgeState, Mark, Run } from '../../../workers/index.ts';
+import type { Action, ChallengeRules, ClientBridgeState, Mark } from '../../../workers/index.ts';
 import type { AnnotationDraft } from '../run/annotationDraft.ts';
 import { DEFAULT_KEY } from '../run/drill.ts';
 import type { ExampleCallsByRun } from '../run/exampleCalls.ts';
@@ -63,8 +62,6 @@ export interface PageState {
   /** The subject of the tutorial's row that was opened last. */
   readonly tutorialSubject: RowView | undefined;
   readonly exampleCalls?: ExampleCallsByRun;
-  /** The phase that the user chose last. */
-  readonly phaseVisit?: (PhaseVisit & { readonly run: WeakRef<Run> }) | undefined;
   /** The steps to recover a cluster are shown. */
   readonly showsRecovery: boolean;
   /** The log marks the leader's nextIndex and matchIndex for each follower. */

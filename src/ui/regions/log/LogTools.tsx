@@ -1,8 +1,8 @@
 /** The note and the buttons in the log's header. */
-import { useState } from 'react';
 import { needsRepair } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun } from '../../core/hooks.ts';
+import { useKeptFlag } from '../../core/keptState.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ProgressIcon, ZoomIcon } from './icons.tsx';
 import styles from './ReplicatedLog.module.css';
@@ -26,12 +26,11 @@ export function HeaderNote({ namesMarker }: { readonly namesMarker: boolean }) {
 
 /** Whether the markers have had a repair to show in this run, or have been used. Their button then stays. */
 export function useOffersProgress(showsProgress: boolean): boolean {
-  const run = useRun();
-  const [offeredIn, setOfferedIn] = useState<typeof run | undefined>(undefined);
+  const [isOffered, offer] = useKeptFlag('log.offersProgress', useRun());
   const { panels } = useDrawn();
   const isUseful = useFrame((frame) => panels && needsRepair(frame)) || showsProgress;
-  if (isUseful && offeredIn !== run) setOfferedIn(run);
-  return offeredIn === run;
+  if (isUseful && !isOffered) offer();
+  return isOffered;
 }
 
 export function ProgressButton() {

@@ -19,6 +19,7 @@ import { startDrag, TOUCH_TOLERANCE } from '../../core/drag.ts';
 import { isFocusFree } from '../../core/focusRecovery.ts';
 import { useArrangement, useFrame, useIsScrubbing, usePageState, useRun, useSelection } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
 import { useLatest } from '../../core/useLatest.ts';
 import { useNamed } from '../../core/useMention.ts';
@@ -74,7 +75,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
     [namedEntries, marks.cells],
   );
   useRevealedRow(body, marks.focusedMember);
-  const [isZoomed, setZoomed] = useState(false);
+  const [isZoomed, setZoomed] = useKeptState('log.isZoomed', false);
   const selected = useSelection((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
   const showsProgress = usePageState((page) => page.showsProgress);
   const selectedMember = useSelection((state) => (showsProgress && state.selected?.type === 'member' ? state.selected.member : 0));
@@ -167,7 +168,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
     setActive({ member: holder?.ordinal ?? 1, index });
     setScroll({ edge: 'first', index });
     setZoomed(true);
-  }, [revealsEntry, selected, arrangement, run]);
+  }, [revealsEntry, selected, arrangement, run, setZoomed]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
   useEffect(() => setTip(undefined), [boundaryAfter(columns, layout)]);
