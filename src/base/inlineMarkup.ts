@@ -3,11 +3,11 @@
 const CODE = /`[^`]+`(?:\{prompt\})?/u;
 /** An asterisk that touches one of these on its outer side is an operator or a wildcard. Chinese has no spaces between words. */
 const WORD_CHARACTER = /[\p{Ll}\p{Lu}\p{N}*]/u.source;
-/** Also not the first one in `(a)*(b)*(c)`, `*.yaml,*.json` or `节点数*2*副本数`. */
-const OPENING = String.raw`(?<!${WORD_CHARACTER}|[\\)\]])\*(?![\s.,])(?!(?<=\p{L}\*)[^\p{L}*]+\*)`;
+/** Also not the first one in `(a)*(b)*(c)`, `*.yaml,*.json`, `/jobs/*/state` or `节点数*2*副本数`. */
+const OPENING = String.raw`(?<!${WORD_CHARACTER}|[\\)\]])\*(?![\s.,]|(?<=/\*)/)(?!(?<=\p{L}\*)[^\p{L}*]+\*)`;
 const CONTENT = /(?:\\\*|`[^`*]+`|[^`*])+?/u.source;
-/** Also not a wildcard after a slash. */
-const CLOSING = String.raw`(?<![\s\\/])\*(?!${WORD_CHARACTER})`;
+/** Also not a wildcard after a slash, or the operator in `2*(f+1)`. */
+const CLOSING = String.raw`(?<![\s\\/])\*(?!${WORD_CHARACTER}|(?<=\d\*)\()`;
 const SPAN = new RegExp(`(${CODE.source}|${OPENING}${CONTENT}${CLOSING})`, 'u');
 
 /** @returns the prose at even indexes, and the spans of code and emphasis, with their markers, at odd ones */

@@ -28,6 +28,8 @@ test.each([
   '5*2*1 and 2**3**4',
   'n*(n-1) and (a)*(b)*(c)',
   'α*β*γ',
+  'Keys /jobs/*/state and /pods/*/name need f* or 2*(f+1) members',
+  '*.yaml and *all of 2*(f+1)',
   '/jobs/* or /pods/*, /a/*,/b/* and *.yaml,*.json',
   'Raft 需要2*f+1还是3*f+1个节点？',
   '2*节点数+3*副本数',

@@ -147,7 +147,7 @@ test('an action keeps its actor in a new branch, and in a branch that is replaye
   const branchAt = async (time: number) => {
     const before = runOf(app);
     before.seek(time);
-    manager.startBranch();
+    await manager.startBranch();
     await vi.waitFor(() => expect(runOf(app)).not.toBe(before));
     await pass(app, 0.3);
   };
