@@ -3,7 +3,7 @@
 const CODE = /`[^`]+`(?:\{prompt\})?/u;
 /** An asterisk that touches one of these on its outer side is an operator or a wildcard. Chinese has no spaces between words. */
 const WORD_CHARACTER = /[\p{Ll}\p{Lu}\p{N}*]/u.source;
-/** Also not the first one in `(a)*(b)*(c)`, `*.yaml,*.json`, `/jobs/*/state` or `节点数*2*副本数`. */
+// Also not the first one in `(a)*(b)*(c)`, `*.yaml,*.json`, `/jobs/*/state` or `节点数*2*副本数`.
 const OPENING = String.raw`(?<!${WORD_CHARACTER}|[\\)\]])\*(?![\s.,]|(?<=/\*)/)(?!(?<=\p{L}\*)[^\p{L}*]+\*)`;
 const CONTENT = /(?:\\\*|`[^`*]+`|[^`*])+?/u.source;
 /** Also not a wildcard after a slash, or the operator in `2*(f+1)`. */
