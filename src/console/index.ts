@@ -74,9 +74,10 @@ export { discardQueue, endedLineOf, endRunningCommand, linesOfRunningJobs } from
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
 export { queueAsPaste, queuedCommands, queueWithoutPasswords, waitingCommands } from './session/queuedCommands.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
-export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
+export { createShell, type Shell } from './session/sessionDriver.ts';
 export * from './session/sessionReducer.ts';
 export * from './session/sessionState.ts';
+export type { ShellOptions } from './session/shellOptions.ts';
 export { holdsPassword, type SyntaxVerdict } from './session/splitInput.ts';
 export { type Suggestion, type SuggestionData, type Suggestions, suggest } from './session/suggestions.ts';
 export * from './session/tabCompletion.ts';

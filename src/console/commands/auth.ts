@@ -230,10 +230,10 @@ function* twoArguments(context: CommandContext, usageMessage: Bytes): Steps<Resu
 /** Prompts for the password twice, or in non-interactive mode reads the first word of a line. */
 function* readPassword(context: CommandContext, name: Bytes, isInteractive: boolean): Steps<Result<Bytes, ExitCode>> {
   // A terminal would echo this line, but the echo here is stored and shared.
-  if (!isInteractive) return ok(/^[ \t]*([^ \t\r]*)/.exec((yield* readLine({})) ?? '')?.[1] ?? '');
-  const password = yield* askPassword(context, `Password of ${name}: `);
+  if (!isInteractive) return ok(/^[ \t]*([^ \t\r]*)/.exec((yield* readLine({ purpose: 'new' })) ?? '')?.[1] ?? '');
+  const password = yield* askPassword(context, `Password of ${name}: `, 'new');
   if (password === '') return fail(yield* exitWithUsage(context, 'empty password'));
-  const confirmation = yield* askPassword(context, `Type password of ${name} again for confirmation: `);
+  const confirmation = yield* askPassword(context, `Type password of ${name} again for confirmation: `, 'new');
   if (confirmation !== password) return fail(yield* exitWithUsage(context, 'given passwords are different'));
   return ok(password);
 }

@@ -20,6 +20,7 @@ import {
   type ExitCode,
   emitHint,
   type Login,
+  type PasswordPurpose,
   print,
   printError,
   readLine,
@@ -190,16 +191,16 @@ export function* readLogin(context: CommandContext, user: Bytes, fromFlag: Bytes
   const hasBoth = user !== '' && fromFlag === '' && colon >= 0;
   const name = hasBoth ? user.slice(0, colon) : user;
   const mustAsk = user !== '' && fromFlag === '';
-  const password = hasBoth ? user.slice(colon + 1) : mustAsk ? yield* askPassword(context, prompt) : fromFlag;
+  const password = hasBoth ? user.slice(colon + 1) : mustAsk ? yield* askPassword(context, prompt, 'login') : fromFlag;
   return name === '' || password === '' ? undefined : { name, password };
 }
 
 /** Prompts for a password without echo. If input is piped, prints stty's errors for turning echo off and on, as etcdctl does. */
-export function* askPassword({ options }: CommandContext, prompt: Bytes): Steps<Bytes> {
+export function* askPassword({ options }: CommandContext, prompt: Bytes, purpose: PasswordPurpose): Steps<Bytes> {
   const sttyError = options.isPiped ? "stty: 'standard input': Inappropriate ioctl for device\n" : '';
   yield* print(prompt);
   yield* printError(sttyError);
-  const password = yield* readLine({ interruptMessage: sttyError });
+  const password = yield* readLine({ purpose, interruptMessage: sttyError });
   yield* printError(sttyError);
   yield* print('\n');
   return (password ?? '').trim();

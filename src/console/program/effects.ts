@@ -56,8 +56,12 @@ export interface Connection {
   readonly maxReceived?: number | undefined;
 }
 
+/** Whether a password is for logging in, or is a user's new one. */
+export type PasswordPurpose = 'login' | 'new';
+
 /** Input that is not echoed. On an interrupt, the program prints `interruptMessage` and exits by itself, if it has one. */
 export interface HiddenInput {
+  readonly purpose: PasswordPurpose;
   readonly interruptMessage?: Bytes;
 }
 

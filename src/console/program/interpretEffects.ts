@@ -265,12 +265,18 @@ class Runner implements RunningProgram {
         this.#streams.delete(effect.stream);
         this.advance({ type: 'done' });
         return;
-      case 'receive':
+      case 'receive': {
+        const password = effect.secret && this.#io.recallPassword?.(effect.secret.purpose);
+        if (password !== undefined) {
+          this.advance({ type: 'line', line: password });
+          return;
+        }
         this.#parked = effect;
         this.#setWaiting(this.#whatFor(effect, now));
         this.#wake();
         if (effect.until !== undefined && this.#parked === effect) this.#wakeLate(effect, effect.until - now);
         return;
+      }
       case 'readInput':
         this.#parked = effect;
         this.#setWaiting({ for: 'input', since: now, secret: false });

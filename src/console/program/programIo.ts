@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { SnapshotStatus, UnaryRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, FaultResult, MemberStart, RestoreFlags } from './effects.ts';
+import type { ExitCode, FaultResult, MemberStart, PasswordPurpose, RestoreFlags } from './effects.ts';
 import type { Hint } from './hints.ts';
 
 /** How a program ended. */
@@ -53,6 +53,8 @@ export interface ProgramIo {
   startMember?(start: MemberStart): void;
   /** Loads the function that carries out `fault LINE`. If omitted, the cluster accepts no faults. */
   loadFaults?(): Promise<(line: string) => FaultResult>;
+  /** The password that a resumed program had read here. If there is none, it reads standard input. */
+  recallPassword?(purpose: PasswordPurpose): Bytes | undefined;
   /** Reports the client ID of each call and stream when it starts. */
   started?(id: number): void;
   /** Called when the program blocks or resumes (undefined), and again when it has consumed input and waits for more. */

@@ -1,22 +1,23 @@
 /** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
-import { type Bytes, unreachable } from '../../base/index.ts';
+import { unreachable } from '../../base/index.ts';
 import { decodeNewlines } from '../parse/newlineSymbol.ts';
 import { lacksPassword } from '../parse/passwords.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { Program } from '../program/effects.ts';
 import { withLocalhostAs } from '../program/endpointAddress.ts';
-import type { Hint } from '../program/hints.ts';
 import { runProgram } from '../program/interpretEffects.ts';
 import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
-import { type CommandOptions, compileLine } from './compileCommandLine.ts';
+import { compileLine } from './compileCommandLine.ts';
 import { loadingPlaceholder, reportRejected, reportShellNotLoaded, reportUnreadInput, reportWithheld } from './fallbackPrograms.ts';
 import { startedHistory } from './history.ts';
 import { queuedCommands, unansweredEntries } from './queuedCommands.ts';
+import { type EarlierCall, findPassword } from './resumedPasswords.ts';
 import { type SubmittedInput, withScriptedRequests } from './scriptedRequests.ts';
-import { combineCheckers, type Script, type ScriptShell, type Scripts } from './scriptRunnerInterface.ts';
+import { combineCheckers, type Script, type ScriptShell } from './scriptRunnerInterface.ts';
 import { type SessionAction, type SessionCommand, stepSession } from './sessionReducer.ts';
 import { createSession, type SessionState, statusOf } from './sessionState.ts';
+import type { ShellOptions } from './shellOptions.ts';
 import {
   createSyntaxChecker,
   holdsPassword,
@@ -59,8 +60,8 @@ export interface Shell {
   abandon(text: string): void;
   endOfInput(): void;
   setEndpoints(endpoints: readonly string[], env?: SessionState['env']): void;
-  /** Runs the queue of a restored session. */
-  resume(): void;
+  /** Runs the queue of a restored session. @param calls those that its first command had made, which hold its passwords */
+  resume(calls?: readonly EarlierCall[]): void;
   /** Continues from another state. If that has no running command, this one is killed without a trace. The prompt's text stays. */
   replaceSession(session: SessionState): void;
   /** Says that the page has ended what this line had started. */
@@ -69,33 +70,6 @@ export interface Shell {
   cut(at: number): void;
   /** Closes the console: interrupts the running command, and kills scripts and jobs. */
   end(): void;
-}
-
-export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf' | 'offersGuidance' | 'hintsForAdded'> {
-  /**
-   * Adds the current state of the cluster to a hint.
-   * @param ownEndpoint the address that localhost resolves to
-   */
-  readonly enrichHint?: (hint: Hint, ownEndpoint: string | undefined) => Hint;
-  /** Says how many lines of a paste are not shown, because they may hold a password. */
-  readonly describeOmitted?: ((count: number) => string) | undefined;
-  /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
-  readonly isReal?: boolean;
-  /** Delivers a file that a command created to the user. If omitted, files are discarded. */
-  readonly save?: (name: string, data: Bytes) => void;
-  /** This, `offerRestore`, `startMember` and `loadFaults` are as in {@link ProgramIo}. */
-  readonly readSnapshot?: ProgramIo['readSnapshot'];
-  readonly offerRestore?: ProgramIo['offerRestore'];
-  readonly startMember?: ProgramIo['startMember'];
-  /** Asked for each command. Default: whenever `startMember` is given. */
-  readonly canStartMember?: () => boolean;
-  readonly loadFaults?: ProgramIo['loadFaults'];
-  /** Runs lines that need a shell. If omitted, such lines are rejected. */
-  readonly scripts?: Scripts;
-  /** A saved session to restore. */
-  readonly initialState?: SessionState | undefined;
-  /** Observes the output and events of commands as they occur, with raw bytes. */
-  readonly listen?: (action: SessionAction) => void;
 }
 
 /** @param onChange called after each change of the state, also from inside the target's callbacks */
@@ -128,6 +102,8 @@ export function createShell(
   let script: RunningProgram | undefined;
   /** The previous entry was unread input, so the `unread` hint has already been shown. */
   let hasUnreadInput = false;
+  /** The earlier calls of a resumed command, by its number. */
+  const earlierCalls = new Map<number, readonly EarlierCall[]>();
 
   const target = pausable(client, (id) => dispatch({ type: 'started', id }));
   client.onPause?.((isPaused) => (isPaused ? target.pause() : target.resume()));
@@ -265,7 +241,11 @@ export function createShell(
         report({ type: 'exited', exit, hasShellExited, at: target.now() });
       },
     });
-    const run = (toRun: Program) => runProgram(toRun, withScriptedRequests(localTarget, submission, false), io);
+    // The calls that it has already repeated hold the passwords of earlier prompts.
+    const recallPassword: ProgramIo['recallPassword'] = (purpose) =>
+      findPassword(earlierCalls.get(command)?.slice(state.running?.calls.length) ?? [], purpose);
+    const run = (toRun: Program) =>
+      runProgram(toRun, withScriptedRequests(localTarget, submission, false), { ...io, recallPassword });
     const options = {
       env: state.env,
       endpoints: state.endpoints,
@@ -375,7 +355,10 @@ export function createShell(
     abandon,
     endOfInput: () => dispatch({ type: 'endOfInput' }),
     setEndpoints: (next, env = state.env) => dispatch({ type: 'setEndpoints', endpoints: next, env }),
-    resume: () => dispatch({ type: 'resume', at: target.now() }),
+    resume: (calls = []) => {
+      earlierCalls.set(state.nextCommand, calls);
+      dispatch({ type: 'resume', at: target.now() });
+    },
     replaceSession: (session) => {
       state = { ...session, input: state.input, endpoints: state.endpoints };
       if (session.running === undefined) program?.kill();

@@ -9,7 +9,7 @@ import {
   wantsInput,
   wantsSecret,
 } from '../../../console/index.ts';
-import type { Run } from '../../../workers/index.ts';
+import type { Action, Run } from '../../../workers/index.ts';
 import { withShellNotice } from './carriedSessions.ts';
 import type { Consoles, ConsoleTab } from './consoleState.ts';
 import { endedProgramsOf } from './endedPrograms.ts';
@@ -25,18 +25,19 @@ export function resumeSessions(run: Run, stored: readonly ConsoleTab[], { shell 
   publishEndedPrograms(run, sessions);
 }
 
-/** The command runs again, and gets the input and the responses that it had. A script cannot, and passwords are not stored. */
+/** The command runs again, and gets the input and the responses that it had. A script cannot. */
 function resumeCommand(run: Run, tab: ConsoleTab, shell: Shell, shellResetText: () => string): void {
   const { running, queue, lines } = tab.session;
   if ((running ?? queue[0]) === undefined) return;
   // A run file has neither the time at which the command started, nor its lines.
   const since = running?.since || undefined;
-  const isRepeated = run.resume(tab.client, running?.calls ?? [], shell.resume, since);
+  const calls = running?.calls ?? [];
+  const isRepeated = run.resume(tab.client, calls, () => shell.resume(actionsOf(run, calls)), since);
   if (running === undefined) return;
   const isCleared = since !== undefined && !lines.some(({ kind, command }) => kind === 'echo' && command === running.command);
   // The lines that it had read may be among the cleared ones.
   const lacksInput = isCleared && wantsInput(shell.state());
-  if (!isRepeated || lacksInput || shell.isBusy()) {
+  if (!isRepeated || lacksInput || hasLostPassword(shell.state(), tab.session) || shell.isBusy()) {
     shell.replaceSession(withShellNotice(endRunningCommand(tab.session, run.live()), tab, shellResetText));
     return;
   }
@@ -44,6 +45,20 @@ function resumeCommand(run: Run, tab: ConsoleTab, shell: Shell, shellResetText: 
   if (since === undefined || wantsSecret(shell.state())) return;
   const shownUntil = Math.max(since, lines.at(-1)?.at ?? 0, isCleared ? run.openAt - 1 : 0);
   shell.replaceSession(withStoredLines(shell.state(), withShellNotice(tab.session, tab, shellResetText), shownUntil));
+}
+
+/** The actions that made these calls, including those that wait for Play. */
+function actionsOf(run: Run, calls: readonly number[]): readonly Extract<Action, { type: 'call' }>[] {
+  const own = new Set(calls);
+  const actions = [...run.journal().map(({ action }) => action), ...run.pendingActions()];
+  return actions.filter((action) => action.type === 'call').filter(({ call }) => own.has(call));
+}
+
+/** Whether the command is back at a prompt that it had passed, because no call holds the password that it had read there. */
+function hasLostPassword(resumed: SessionState, stored: SessionState): boolean {
+  const countOutput = ({ lines }: SessionState) =>
+    lines.filter(({ kind, command }) => kind === 'stdout' && command === stored.running?.command).length;
+  return wantsSecret(resumed) && countOutput(resumed) < countOutput(stored);
 }
 
 /** Replaces what the command has printed again, up to the time `shownUntil`, with the lines that the user had on the screen. */

@@ -106,10 +106,12 @@ describe('a command that has read input', () => {
     expect(endedBy(await reopen(page, serializeBranch))).toMatchObject([{ line: 'txn -i' }]);
   });
 
-  test('is ended if it has logged in with a password, for which no visible line is taken', async () => {
+  test('goes on if it has logged in with a password, for which no visible line is taken', async () => {
     const page = openPage();
     await typeLines(page, ['txn -i --user alice', 'secret', 'value("a") = "1"']);
-    expect(endedBy(await reopen(page, serializeBranch))).toMatchObject([{ line: 'txn -i --user alice' }]);
+    const reloaded = await reopen(page, serializeBranch);
+    await typeLines(reloaded, ['', 'put b 1', '', 'put b 2', '']);
+    expect(outputOf(reloaded, 1)).toContain('FAILURE');
   });
 });
 
