@@ -141,7 +141,7 @@ function Rows() {
                     data-row={row.type}
                     data-activity={row.type === 'change' ? row.activity.type : undefined}
                   >
-                    <Row row={row} previous={rows[index - 1]} namesClients={namesClients} />
+                    <Row row={row} previous={rows[index - 1]} namesClients={namesClients} actorOf={run.actorOf} />
                   </div>
                 )}
               </RowBlocks>

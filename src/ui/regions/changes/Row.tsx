@@ -2,11 +2,10 @@
 import { memo } from 'react';
 import { deepEqual, truncate } from '../../../base/index.ts';
 import { formatChangeRow, type Messages } from '../../../i18n/index.ts';
-import { PAGE_CLIENT } from '../../../workers/index.ts';
+import { PAGE_CLIENT, type Run } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatClockSeconds, formatDelay } from '../../core/format/formatTime.ts';
-import { useRun } from '../../core/hooks.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { eventName } from '../timeline/markers.ts';
 import styles from './Changes.module.css';
@@ -20,11 +19,12 @@ interface RowProps {
   /** A row does not repeat the delay of the row above it. */
   readonly previous: ListRow | undefined;
   readonly namesClients: boolean;
+  /** It knows actions by identity. As a prop, it makes an equal row of another branch replace this one. */
+  readonly actorOf: Run['actorOf'];
 }
 
-export const Row = memo(function Row({ row, previous, namesClients }: RowProps) {
+export const Row = memo(function Row({ row, previous, namesClients, actorOf }: RowProps) {
   const messages = useMessages();
-  const { actorOf } = useRun();
   const { card } = useDrawn();
   const action = row.type === 'action' ? row : undefined;
   const [actor, ...others] = new Set(action?.sources.map(actorOf));

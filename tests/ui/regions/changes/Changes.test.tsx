@@ -159,6 +159,17 @@ test('an action keeps its actor in a new branch, and in a branch that is replaye
   await vi.waitFor(() => expect(actionsOf(app)).toEqual(['You Crash n2', 'Script Start n2']));
 });
 
+test('rows that stay on the page when a branch starts keep their actor', async () => {
+  const app = await openCluster();
+  const read = show(app);
+  await enter(app, 'put pet cat', 1);
+  const expected = ['You put pet cat 00:02'];
+  expect(read('[data-row="action"]')).toEqual(expected);
+  runOf(app).seek(runOf(app).live() - 200_000);
+  await createBranchManager(app).startBranch();
+  expect(read('[data-row="action"]')).toEqual(expected);
+});
+
 test('a fault that waits for Play has its actor and its links', async () => {
   const app = await openCluster();
   app.actions.inject({
