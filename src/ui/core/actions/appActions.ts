@@ -73,6 +73,7 @@ export function createAppActions(options: AppActionsOptions): AppActions {
   };
   return {
     ...wrapActions(branching, (name, args, act, isSameAs) => {
+      options.branches.getState().runAwaiting?.();
       if (name !== 'moveToOtherSide') stageTool.getState().leaveSides();
       const { stepAction, navigateLesson } = pageState.getState();
       const { drawn } = arrangement.getState();

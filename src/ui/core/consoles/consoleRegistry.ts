@@ -20,7 +20,7 @@ export interface ConsoleRegistry {
 }
 
 interface ConsoleRegistryOptions
-  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint' | 'onSubmit'> {
+  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint' | 'onSubmit' | 'runAwaiting'> {
   readonly followKey: (key: string) => void;
   readonly onFaultsInjected?: FaultPrompt['onInjected'];
   readonly wake: () => void;

@@ -176,6 +176,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         initialLines: begun,
       });
       const interrupt = () => {
+        options.runAwaiting?.();
         const meant = isWritable() ? sessionToInterrupt(get(), client, options.isOpen() && options.canSplit()) : client;
         if (meant !== client) {
           get().activate(meant);
@@ -312,6 +313,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
       submit: (client, text) => {
         const shell = shells.get(client);
         if (shell === undefined) return;
+        options.runAwaiting?.();
         const key = followedKeyOf(text);
         if (key !== undefined) options.followKey(key);
         if (isWritable()) {
@@ -320,7 +322,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
         } else {
           const line = isStorableLine(shell, text) ? { client, text } : undefined;
           shell.edit('');
-          if (!options.offerToLesson?.(text)) options.runInNewBranch((consoles) => consoles.submit(client, text), line);
+          if (!options.offerToLesson?.(text))
+            options.runInNewBranch((consoles) => submitKeepingInput(consoles, client, text), line);
         }
         options.wake();
       },
@@ -350,6 +353,13 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
   }
   void run.whenIdle().then(resume);
   return store;
+}
+
+/** Runs a line that has waited for its branch. The prompt keeps what the user has typed since. */
+function submitKeepingInput({ shell, submit }: Consoles, client: number, text: string): void {
+  const input = shell(client)?.state().input ?? '';
+  submit(client, text);
+  shell(client)?.edit(input);
 }
 
 /** Calls `onError` with a command's last line on stderr if it fails. The command may still be queued. */

@@ -102,6 +102,8 @@ export interface Branches {
   readonly pending: PendingBranch | undefined;
   /** In the order of their arrival. */
   readonly awaiting: readonly AwaitingInput[];
+  /** Defined from when a new branch becomes current until the inputs that waited for it have run. Call it before a later input. */
+  readonly runAwaiting: (() => void) | undefined;
   /** Returns a function that deletes the current branch and shows the one before it, if the user loses only its first action. */
   readonly branchUndo: () => (() => void) | undefined;
   /** Lazy-loads the branch manager. Undefined: its chunk failed to load. */
@@ -116,6 +118,7 @@ export function createBranches(): BranchStore {
     marksByBranch: new Map(),
     pending: undefined,
     awaiting: [],
+    runAwaiting: undefined,
     branchUndo: () => undefined,
     loadManager: async () => undefined,
   }));

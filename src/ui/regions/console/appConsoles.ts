@@ -32,6 +32,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         restrictHint: (hint) => restrictHint(hint, pageState.getState().challengeActions),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
         runInNewBranch: (act, line) => app.runInNewBranch(() => act(runs.getState().run), line && { type: 'line', ...line }),
+        runAwaiting: () => app.branches.getState().runAwaiting?.(),
         onSubmit: keepBranch,
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (start, consoles, client) => startMember(app, start, consoles, client),

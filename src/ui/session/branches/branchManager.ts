@@ -195,27 +195,41 @@ export function createBranchManager(app: AppServices): BranchManager {
     const branchSet = branchSetOf(old);
     const previousTree = branchSet.tree;
     makeCurrent(run, branchSet, forkBranch(previousTree, from.live));
-    // Let React render the new run, so that its console accepts commands.
-    await new Promise((resolve) => setTimeout(resolve, 0));
-    if (runs.getState().run !== run) return reportNotBranched();
-    const toastBefore = toasts.getState().current;
-    if (isPlaying) run.play();
-    for (const each of toRun) each();
-    const actionToast = toasts.getState().current;
-    // An action that a challenge forbids leaves no branch behind.
-    if (run.refusalCount() > 0 && !run.hasActed() && run.pendingActions().length === 0)
-      return makeCurrent(old, branchSet, previousTree);
-    branchSet.tree = withDifferences(branchSet.tree, previousTree.present, entriesOf(old), entriesOf(run), from.live);
-    publish(run);
-    const done = (messages: Messages) =>
-      actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
-    // A student who acts at a stop has not asked for a branch.
-    const text: LocalizedText = (messages) =>
-      isReadOnly(activity)
-        ? done(messages) || messages.persistence.tookOver
-        : messages.persistence.branched(done(messages), !isPlaying);
-    if (toRun.length === 1) userStateOf(run).setState({ returnsTo: previousTree.present });
-    toasts.getState().show({ text, undo: actions.undo, isOnUndoStack: true, tone: 'done' });
+    await beforeNextInput(() => {
+      if (runs.getState().run !== run) return reportNotBranched();
+      const toastBefore = toasts.getState().current;
+      if (isPlaying) run.play();
+      for (const each of toRun) each();
+      const actionToast = toasts.getState().current;
+      // An action that a challenge forbids leaves no branch behind.
+      if (run.refusalCount() > 0 && !run.hasActed() && run.pendingActions().length === 0)
+        return makeCurrent(old, branchSet, previousTree);
+      branchSet.tree = withDifferences(branchSet.tree, previousTree.present, entriesOf(old), entriesOf(run), from.live);
+      publish(run);
+      const done = (messages: Messages) =>
+        actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
+      // A student who acts at a stop has not asked for a branch.
+      const text: LocalizedText = (messages) =>
+        isReadOnly(activity)
+          ? done(messages) || messages.persistence.tookOver
+          : messages.persistence.branched(done(messages), !isPlaying);
+      if (toRun.length === 1) userStateOf(run).setState({ returnsTo: previousTree.present });
+      toasts.getState().show({ text, undo: actions.undo, isOnUndoStack: true, tone: 'done' });
+    });
+  }
+
+  /** Calls `act` once React has rendered the new run, so that its console accepts commands, and before any input in that run. */
+  function beforeNextInput(act: () => void): Promise<void> {
+    return new Promise((resolve) => {
+      const runAwaiting = () => {
+        clearTimeout(timer);
+        branches.setState({ runAwaiting: undefined });
+        resolve();
+        act();
+      };
+      const timer = setTimeout(runAwaiting, 0);
+      branches.setState({ runAwaiting });
+    });
   }
 
   /** Replays a branch that was left, paused at the time that `timeOf` returns. Undefined: it did not become ready. */
