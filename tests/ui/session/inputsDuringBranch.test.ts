@@ -48,3 +48,14 @@ test('the prompt keeps what is typed after the line that began the branch', asyn
   });
   expect(sessionOf(page)).toMatchObject({ history: ['put first 1'], input: 'put sec' });
 });
+
+test('a password that waits for the branch is not stored with the other lines', async () => {
+  const page = await openPage();
+  await page.branchAt(2.5 * SECOND, () => {
+    for (const line of ['put a 1', 'user add ann', 'Mango222', 'Mango222']) enter(page, line);
+    expect(page.app.branches.getState().awaiting).toMatchObject([{ text: 'put a 1' }, { text: 'user add ann' }]);
+  });
+  await pass(page.app, 0.5);
+  expect(sessionOf(page)?.history).toEqual(['put a 1', 'user add ann']);
+  expect(printed(page.app)).toContain('User ann created');
+});

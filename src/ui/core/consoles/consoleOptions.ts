@@ -11,6 +11,8 @@ export interface ConsoleOptions {
   readonly setOpen: (open: boolean) => void;
   /** Called when a typed command puts, gets or deletes a key. */
   readonly followKey: (key: string) => void;
+  /** The storable lines of a session that wait for their branch. */
+  readonly awaitingLines?: (client: number) => readonly string[];
   /** Runs the inputs that have waited for this run's branch, unless they have run. */
   readonly runAwaiting?: () => void;
   /** Called before an entered line runs. */

@@ -20,7 +20,10 @@ export interface ConsoleRegistry {
 }
 
 interface ConsoleRegistryOptions
-  extends Pick<ConsoleOptions, 'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint' | 'onSubmit' | 'runAwaiting'> {
+  extends Pick<
+    ConsoleOptions,
+    'isOpen' | 'setOpen' | 'canSplit' | 'offerToLesson' | 'restrictHint' | 'onSubmit' | 'awaitingLines' | 'runAwaiting'
+  > {
   readonly followKey: (key: string) => void;
   readonly onFaultsInjected?: FaultPrompt['onInjected'];
   readonly wake: () => void;

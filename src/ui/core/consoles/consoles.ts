@@ -320,7 +320,9 @@ export function createConsoles(run: Run, options: ConsoleOptions, stored?: Sessi
           options.onSubmit?.(run);
           whenResumed(() => shell.submit(text));
         } else {
-          const line = isStorableLine(shell, text) ? { client, text } : undefined;
+          // The text may be the password that an earlier line will ask for.
+          const entered = [...(options.awaitingLines?.(client) ?? []), text].join('\n');
+          const line = isStorableLine(shell, entered) ? { client, text } : undefined;
           shell.edit('');
           if (!options.offerToLesson?.(text))
             options.runInNewBranch((consoles) => submitKeepingInput(consoles, client, text), line);

@@ -32,6 +32,8 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         restrictHint: (hint) => restrictHint(hint, pageState.getState().challengeActions),
         offerToLesson: (line) => isCommandOf(pageState.getState().stepAction, line) && pageState.getState().navigateLesson('next'),
         runInNewBranch: (act, line) => app.runInNewBranch(() => act(runs.getState().run), line && { type: 'line', ...line }),
+        awaitingLines: (client) =>
+          app.branches.getState().awaiting.flatMap((input) => (input.type === 'line' && input.client === client ? input.text : [])),
         runAwaiting: () => app.branches.getState().runAwaiting?.(),
         onSubmit: keepBranch,
         offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
