@@ -56,7 +56,8 @@ for (const theme of ['light', 'dark'] as const) {
       expect.poll(async () => (await sample(page, box, colour))[count]);
 
     await test.step('a heartbeat appears halfway along its link, and disappears', async () => {
-      const follower = (leader % 5) + 1;
+      // The link to the other neighbour ends at that member's mini log, so its middle is not between the two circles.
+      const follower = ((leader + 3) % 5) + 1;
       const box = await boxBetween(page, leader, follower);
       const advanceUntilQuiet = () => advanceUntil(page, (run) => run.frame().flights.length === 0, { stride: 5_000 });
       await advanceUntilQuiet();

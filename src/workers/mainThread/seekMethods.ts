@@ -2,6 +2,7 @@
 import type { ActionOrigins } from './actionOrigins.ts';
 import type { ActionSender } from './actionSender.ts';
 import type { RunPlayback } from './run/playbackInterface.ts';
+import { currentStep } from './stepTargets.ts';
 import type { TraceBuffer } from './traceBuffer.ts';
 
 type SeekMethods = Pick<RunPlayback, 'seek' | 'showStep' | 'scrub' | 'backToLive' | 'replayLastAction' | 'keepsPlaying'>;
@@ -30,6 +31,7 @@ export function seekMethods(trace: TraceBuffer, actions: ActionSender, origins: 
     backToLive() {
       if (publisher.state().playing && !trace.keepsPlaying()) pause();
       jumpTo(recording.live);
+      publisher.update({ step: currentStep(publisher.state(), recording.live) });
     },
     replayLastAction() {
       const { playing, isClockHeld } = publisher.state();

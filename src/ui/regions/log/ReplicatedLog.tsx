@@ -109,6 +109,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
 
   const rows = grid.groups.flatMap((group) => group.rows);
   const order = marks.hasGaps ? rows.map(({ member }) => member) : [];
+  const hasMarkers = marked > 0 || marks.nextIndexes.length > 0;
   const overflows = end - Math.max(0, folded - 1) > columns;
   const hasScrollbar = range === undefined && (isOpen || (overflows && (hidesRelevant || isZoomed || scroll !== undefined)));
   const activeInGrid = activeCell(active, rows, grid);
@@ -339,7 +340,7 @@ export function ReplicatedLog({ range, isEnlarged = false, form, isFreePlay = fa
                     selected={selected}
                     stepCells={marks.cells}
                     order={order}
-                    markers={<RowMarkers member={row.member} markedLeader={marked} marks={marks} layout={layout} />}
+                    markers={hasMarkers && <RowMarkers member={row.member} markedLeader={marked} marks={marks} layout={layout} />}
                   />
                 ))}
               </tbody>

@@ -71,7 +71,7 @@ export interface RunState {
   readonly annotations: RunAnnotations;
   /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
-  /** The step that was shown last, until playback goes on. The playhead may have left it since: see `currentStep`. */
+  /** The step that was shown last, until Play or Back to live. The playhead may have left it since: see `currentStep`. */
   readonly step?: PlaybackStep | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
   readonly revision: number;
