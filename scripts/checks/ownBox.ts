@@ -13,7 +13,7 @@ const LAYOUTS = [
   'components/styles/',
   'core/arrangement/',
   'core/theme/',
-  'core/useWindowSize',
+  'core/size/useWindowSize',
   'features/imageExport/ExportLayout',
   'features/imageExport/StopLayout',
   'pages/embed/',

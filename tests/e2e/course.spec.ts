@@ -5,7 +5,7 @@
  *
  * @covers src/ui/learn/lessons/player
  * @covers src/ui/core/arrangement
- * @covers src/ui/core/useMention.ts
+ * @covers src/ui/core/selection/useMention.ts
  */
 import { expect, type Page } from '@playwright/test';
 import { INTRO_ID } from '../../src/lessons/course.ts';

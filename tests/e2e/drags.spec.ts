@@ -1,7 +1,7 @@
 /**
  * Drags with two fingers, a pen and Esc.
  *
- * @covers src/ui/core/drag.ts
+ * @covers src/ui/core/pointer/drag.ts
  * @covers src/ui/regions/stage/walls
  * @covers src/ui/regions/timeline
  * @covers src/ui/components/ResizeHandle.tsx

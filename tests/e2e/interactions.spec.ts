@@ -4,7 +4,7 @@
  *
  * @covers src/ui/regions/stage
  * @covers src/ui/regions/topbar
- * @covers src/ui/core/useClickGuard.ts
+ * @covers src/ui/core/pointer/useClickGuard.ts
  * @covers src/ui/components/popups
  */
 import { expect, type Locator, type Page } from '@playwright/test';

@@ -2,7 +2,7 @@
  * A stop marks what its text names, in the text and in the picture. The lesson is written as a teacher would write it.
  *
  * @covers src/ui/regions/annotations
- * @covers src/ui/core/useMention.ts
+ * @covers src/ui/core/selection/useMention.ts
  * @covers src/ui/core/stores/mentions.ts
  */
 import { execFileSync } from 'node:child_process';

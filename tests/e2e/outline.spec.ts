@@ -1,7 +1,7 @@
 /**
  * The page for a keyboard and a screen reader: its summary, skip links and headings, every Tab stop, and the switch for shortcuts.
  *
- * @covers src/ui/app/summary src/ui/components/outline src/ui/core/singleKeyShortcuts.ts
+ * @covers src/ui/app/summary src/ui/components/outline src/ui/core/keyboard/singleKeyShortcuts.ts
  */
 import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';

@@ -1,6 +1,6 @@
 /** Init scripts for the parts of the page that depend on the wall clock. Call them before the page is opened. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { LONG_PRESS_MS } from '../../src/ui/core/drag.ts';
+import { LONG_PRESS_MS } from '../../src/ui/core/pointer/drag.ts';
 import { DISMISS_AFTER_MS } from '../../src/ui/core/stores/toasts.ts';
 import { LATE_SKIP_MS } from '../../src/ui/learn/lessons/player/lateSkip.ts';
 

@@ -23,7 +23,7 @@ export const help = {
   keys: 'Keyboard shortcuts',
   singleKeys: 'Single-key shortcuts',
   singleKeysNote: 'Letters, digits and punctuation. Switch them off if they conflict with a screen reader or speech input.',
-  /** Descriptions of the rows of src/ui/core/shortcutTable.ts. */
+  /** Descriptions of the rows of src/ui/core/keyboard/shortcutTable.ts. */
   shortcuts: {
     search: 'search actions, lessons and terms (⌘ K on a Mac)',
     play: 'play or pause',

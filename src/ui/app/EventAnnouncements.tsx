@@ -8,7 +8,7 @@ import { useAnnouncement } from '../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../core/appContext.tsx';
 import { useDisclosure } from '../core/disclosureContext.tsx';
 import { useActivity, useFrame, useRunState, useToasts } from '../core/hooks.ts';
-import { useIsPastMarked } from '../core/useIsPastMarked.ts';
+import { useIsPastMarked } from '../core/playhead/useIsPastMarked.ts';
 
 export function EventAnnouncements(): undefined {
   const { past } = useMessages().stage;

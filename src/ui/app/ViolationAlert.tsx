@@ -4,7 +4,7 @@ import { useAnnouncement } from '../core/announcer/useAnnouncement.ts';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { useClusterKey, useRunState } from '../core/hooks.ts';
 import { useKeptFlag } from '../core/keptState.ts';
-import { useLatestViolation } from '../core/useLatestViolation.ts';
+import { useLatestViolation } from '../core/playhead/useLatestViolation.ts';
 
 export function ViolationAlert(): undefined {
   const texts = useMessages().panels.invariants;

@@ -3,7 +3,7 @@
  * quota and preset of the URL. A link to a lesson or the like replaces it before the first render. `?notes=` and `?live` mount
  * other pages instead.
  */
-import { enableFormsInFrame } from '../core/sandboxedFrame.ts';
+import { enableFormsInFrame } from '../core/hosting/sandboxedFrame.ts';
 import { playLessonFiles } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
@@ -18,16 +18,16 @@ import {
   type Run,
 } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import { listenForDrags } from '../core/drag.ts';
-import { installFocusRecovery } from '../core/focusRecovery.ts';
+import { installFocusRecovery } from '../core/focus/focusRecovery.ts';
 import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
 import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
-import { blockInputMethodKeys } from '../core/keyEvents.ts';
+import { embeddedAssignment, thisCopy } from '../core/hosting/thisCopy.ts';
+import { blockInputMethodKeys } from '../core/keyboard/keyEvents.ts';
 import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.ts';
+import { listenForDrags } from '../core/pointer/drag.ts';
 import { supportPageTranslation } from '../core/rendering/pageTranslation.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
-import { embeddedAssignment, thisCopy } from '../core/thisCopy.ts';
 import { classRecord } from '../learn/classroom/storedClass.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';

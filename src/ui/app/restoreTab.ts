@@ -1,7 +1,7 @@
 /** Restores a tab after a reload (its run, activity, branches and recent runs) and starts autosave. */
 
 import type { AppServices } from '../core/appContext.tsx';
-import { thisCopy } from '../core/thisCopy.ts';
+import { thisCopy } from '../core/hosting/thisCopy.ts';
 import { storedPorts } from '../features/externalClients/persistedPorts.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';

@@ -1,7 +1,7 @@
 /** Animates a part of the stage into place when its value changes. */
 import { m, type TargetAndTransition } from 'framer-motion';
 import { type ReactNode, useState } from 'react';
-import { CHANGE_TRANSITION, useAnimatesChanges } from '../core/useAnimatesChanges.ts';
+import { CHANGE_TRANSITION, useAnimatesChanges } from '../core/playhead/useAnimatesChanges.ts';
 
 interface AnimatedChangeProps {
   readonly value: string | number | boolean | undefined;

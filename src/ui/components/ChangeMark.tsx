@@ -1,6 +1,6 @@
 /** Briefly outlines its positioned parent when a value changes. */
 import type { AnimationEvent } from 'react';
-import { useIsChangeAnimated } from '../core/useAnimatesChanges.ts';
+import { useIsChangeAnimated } from '../core/playhead/useAnimatesChanges.ts';
 import styles from './ChangeMark.module.css';
 
 /** @param animates see `useAnimatesChanges` */

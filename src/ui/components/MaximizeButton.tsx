@@ -2,7 +2,7 @@
 
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useArrangement } from '../core/hooks.ts';
-import { useKeyHints } from '../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../core/keyboard/singleKeyShortcuts.ts';
 import { useDrawn } from '../core/views/drawnContext.ts';
 import type { MaximizableRegion } from '../core/views/viewIds.ts';
 import { Icon } from './Icon.tsx';

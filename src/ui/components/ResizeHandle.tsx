@@ -4,8 +4,8 @@
  */
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
-import { startDrag } from '../core/drag.ts';
 import { useSettings } from '../core/hooks.ts';
+import { startDrag } from '../core/pointer/drag.ts';
 import { observeSizes } from '../core/rendering/observeSizes.ts';
 import type { ResizableRegion } from '../core/stores/settings.ts';
 import { applyRegionSize, applyRegionSizes } from '../core/theme/applyTheme.ts';

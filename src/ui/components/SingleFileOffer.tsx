@@ -4,7 +4,7 @@ import type { Assignment } from '../../assignments/index.ts';
 import { utf8Decode } from '../../base/index.ts';
 import { useMessages } from '../core/appContext.tsx';
 import { downloadBlob } from '../core/files/downloadFile.ts';
-import { singleFileSource } from '../core/thisCopy.ts';
+import { singleFileSource } from '../core/hosting/thisCopy.ts';
 import { Button } from './Button.tsx';
 import styles from './SingleFileOffer.module.css';
 

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { updatePage } from '../core/actions/updatePage.ts';
 import { useMessages } from '../core/appContext.tsx';
-import { thisCopy } from '../core/thisCopy.ts';
+import { thisCopy } from '../core/hosting/thisCopy.ts';
 import { Button } from './Button.tsx';
 import styles from './dialogContent.module.css';
 

@@ -2,8 +2,9 @@
  * Gives each tab a name of its own, under which its run is persisted. A duplicated tab inherits the name with sessionStorage and
  * must take a new one. Web Locks detect that; on plain http and on disk, a flag in sessionStorage and a BroadcastChannel do.
  */
+
+import { thisCopy } from '../core/hosting/thisCopy.ts';
 import { randomId } from '../core/stores/recentRuns.ts';
-import { thisCopy } from '../core/thisCopy.ts';
 import { WEB_STORAGE } from './storage.ts';
 
 const { tabName, tabNameInUse } = WEB_STORAGE;

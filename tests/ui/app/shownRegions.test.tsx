@@ -8,7 +8,7 @@ import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
 import { PageText } from '../../../src/ui/app/layouts/parts/texts.tsx';
 import { Toasts } from '../../../src/ui/components/Toasts.tsx';
 import { AppProvider, type AppServices, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
-import { HasInspector } from '../../../src/ui/core/inspectorContext.ts';
+import { HasInspector } from '../../../src/ui/core/selection/inspectorContext.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { ViewTabs } from '../../../src/ui/regions/views/ViewTabs.tsx';
 import { openInlineRun, put } from '../inlineRun.ts';

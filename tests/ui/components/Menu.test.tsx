@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { Menu, type MenuItem } from '../../../src/ui/components/popups/Menu.tsx';
-import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { useShortcut } from '../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 function find(selector: string): HTMLElement {

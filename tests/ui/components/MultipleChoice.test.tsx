@@ -10,7 +10,7 @@ import { ENGLISH, type FigureTopic, figureQuestions } from '../../../src/i18n/in
 import { keysOf, lettersOf } from '../../../src/ui/components/question/answerLetters.ts';
 import { MultipleChoice } from '../../../src/ui/components/question/MultipleChoice.tsx';
 import { AppProvider, type AppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
-import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { handleShortcut } from '../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { QuestionTask } from '../../../src/ui/learn/assignments/QuestionTask.tsx';
 import { VoteBars } from '../../../src/ui/learn/classroom/VoteBars.tsx';

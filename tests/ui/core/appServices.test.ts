@@ -9,7 +9,7 @@ import { ENGLISH } from '../../../src/i18n/index.ts';
 import { loadDrill, playingChallenge } from '../../../src/lessons/index.ts';
 import { createAppActions } from '../../../src/ui/core/actions/appActions.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
-import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
+import { handleShortcut } from '../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import { createScheduler, type FrameSource } from '../../../src/ui/core/rendering/frameScheduler.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';

@@ -12,8 +12,8 @@ import { type Action, freshScenario, MILLISECOND } from '../../../src/sim/index.
 import { DrawnParts } from '../../../src/ui/app/layouts/parts/DrawnParts.tsx';
 import { AppProvider, createAppServices, MessagesProvider } from '../../../src/ui/core/appContext.tsx';
 import { PageDisclosure } from '../../../src/ui/core/disclosureContext.tsx';
+import { hasPendingQuery } from '../../../src/ui/core/playhead/useHistoryQuery.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
-import { hasPendingQuery } from '../../../src/ui/core/useHistoryQuery.ts';
 import { DEFAULT_DRAWN, drawnOf, labelsMessages } from '../../../src/ui/core/views/drawnParts.ts';
 import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
 import { ReplicatedLog } from '../../../src/ui/regions/log/ReplicatedLog.tsx';

@@ -1,7 +1,7 @@
 /** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
 import type { Messages } from '../../../i18n/index.ts';
 import { isPresent, type MemberFrame } from '../../../view/index.ts';
-import { isOffered, isQuickActionOffered } from '../../core/offeredActions.ts';
+import { isOffered, isQuickActionOffered } from '../../core/actions/offeredActions.ts';
 import { frameAfterPending } from '../../core/run/frameAfterPending.ts';
 import { type ActionBarItem, actionBarItems } from '../../regions/headline/actionBarItems.ts';
 import { press, textsOf } from '../../regions/headline/QuickActions.tsx';

@@ -4,7 +4,7 @@ import type { Language, Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { allows, type Reveals } from '../../core/arrangement/disclose.ts';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
-import { areKeysEnabled } from '../../core/singleKeyShortcuts.ts';
+import { areKeysEnabled } from '../../core/keyboard/singleKeyShortcuts.ts';
 
 /** A row of the table: one menu item and one result of the palette. */
 export interface PageCommand {
@@ -17,7 +17,7 @@ export interface PageCommand {
   readonly disabledReason?: string | undefined;
   /** Consecutive rows with the same section share a heading in a menu. The palette searches it too. */
   readonly section?: string;
-  /** Its keyboard shortcut, as a hint. The keys are bound in src/ui/core/shortcutTable.ts. */
+  /** Its keyboard shortcut, as a hint. The keys are bound in src/ui/core/keyboard/shortcutTable.ts. */
   readonly keys?: string | undefined;
   /** The state of a radio item or, with `isToggle`, of a checkbox item. */
   readonly chosen?: boolean;

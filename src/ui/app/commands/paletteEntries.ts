@@ -6,7 +6,7 @@ import { DRILLS, INTRO_ID, LESSONS, lessonsOf, SCENES } from '../../../lessons/i
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/keyboard/shortcutTable.ts';
 import { EXHIBITS, HELP_SECTIONS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS, VIEW_KEYS, VIEWS } from '../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../core/views/viewNames.ts';

@@ -1,5 +1,5 @@
 /** The entry point of the single file: unpacks the payload, and starts the page or shows a document. */
-import { withHostParams } from '../../core/hostQuery.ts';
+import { withHostParams } from '../../core/hosting/hostQuery.ts';
 import { fileText, type Payload } from './payload.ts';
 
 showStatus('loading');

@@ -8,7 +8,7 @@ import { explain, type Frame, nowOf } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useFrame, useHasChallenge, useIsStarting, useRunState, useRuns } from '../../core/hooks.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import type { Activity } from '../../core/stores/activity.ts';
 import { SkipLinks } from './SkipLinks.tsx';
 

@@ -1,7 +1,7 @@
 /** An open menu beside an anchor element. Its owner mounts it to open it, and moves the focus back when it closes. */
 import { Menu } from '@base-ui/react/menu';
 import { useCallback, useState } from 'react';
-import { isKeyboardFocus } from '../../core/focusOrigin.ts';
+import { isKeyboardFocus } from '../../core/focus/focusOrigin.ts';
 import type { MenuItem } from '../../core/menuItem.ts';
 import { Icon } from '../Icon.tsx';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';

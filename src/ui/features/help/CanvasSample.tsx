@@ -4,8 +4,8 @@ import { useApp } from '../../core/appContext.tsx';
 import { usePainter } from '../../core/hooks.ts';
 import { createLatestCache } from '../../core/rendering/latestCache.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
+import { usePixelRatio, useRestoredContexts } from '../../core/size/useCanvasSize.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { usePixelRatio, useRestoredContexts } from '../../core/useCanvasSize.ts';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import styles from './LegendSections.module.css';
 

@@ -3,8 +3,8 @@ import { useId } from 'react';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSettings } from '../../core/hooks.ts';
-import { SHORTCUTS } from '../../core/shortcutTable.ts';
-import { areKeysEnabled } from '../../core/singleKeyShortcuts.ts';
+import { SHORTCUTS } from '../../core/keyboard/shortcutTable.ts';
+import { areKeysEnabled } from '../../core/keyboard/singleKeyShortcuts.ts';
 import styles from './HelpDialog.module.css';
 
 const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));

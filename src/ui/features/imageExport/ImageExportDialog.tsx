@@ -15,7 +15,7 @@ import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.t
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun } from '../../core/hooks.ts';
-import { usePixelRatio, useRestoredContexts } from '../../core/useCanvasSize.ts';
+import { usePixelRatio, useRestoredContexts } from '../../core/size/useCanvasSize.ts';
 import { DrawnContext } from '../../core/views/drawnContext.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { freezeRun } from './freezeRun.ts';

@@ -12,11 +12,11 @@ import { type DisplayList, parseColour } from '../../components/image/displayLis
 import { AppProvider, type AppServices, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { isViewShown } from '../../core/arrangement/arrange.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
+import { hasPendingQuery } from '../../core/playhead/useHistoryQuery.ts';
 import type { PageState } from '../../core/stores/pageState.ts';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { fixScale } from '../../core/theme/windowSize.ts';
-import { hasPendingQuery } from '../../core/useHistoryQuery.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';

@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import { chooseLayout, isStoreColumn } from '../../core/arrangement/desktopLayout.ts';
 import { useArrangement, useFrame, usePageState } from '../../core/hooks.ts';
-import { HasInspector } from '../../core/inspectorContext.ts';
+import { HasInspector } from '../../core/selection/inspectorContext.ts';
 import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';

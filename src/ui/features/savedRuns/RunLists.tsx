@@ -4,7 +4,7 @@ import { Button } from '../../components/Button.tsx';
 import { UpdatePrompt } from '../../components/UpdatePrompt.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useOverlay } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { RecentRunList } from './RecentRunList.tsx';
 import { SavedRunItem } from './SavedRunItem.tsx';
 import styles from './SavedRunsDialog.module.css';

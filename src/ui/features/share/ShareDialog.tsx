@@ -28,7 +28,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
-import { opensOnOtherDevices, thisCopy } from '../../core/thisCopy.ts';
+import { opensOnOtherDevices, thisCopy } from '../../core/hosting/thisCopy.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { downloadRunFile } from '../../persistence/importExport/runFile.ts';

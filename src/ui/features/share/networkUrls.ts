@@ -2,7 +2,7 @@
  * Fetches the URLs at which other machines reach this page. The build ships `network-addresses.txt` empty;
  * `etcdscope --host 0.0.0.0` answers it with one URL a line (`src/cli/page/staticServer.ts`).
  */
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 
 /** A server that has stopped answering must not keep the share dialog empty. */
 const TIMEOUT_MS = 3_000;

@@ -9,7 +9,7 @@ import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { type AssignmentDraft, draftRecord, EMPTY_DRAFT, loadDraft, saveDraft } from '../../persistence/storedDraft.ts';
 import styles from './Assignments.module.css';
 import { buildAssignment, practiceFromDraft, questionFromDraft, sizeOf } from './assignmentDraft.ts';

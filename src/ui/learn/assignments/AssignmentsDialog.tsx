@@ -8,7 +8,7 @@ import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { SingleFileOffer } from '../../components/SingleFileOffer.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { safeFileName } from '../../persistence/importExport/runFile.ts';
 import { hasEarlierVersion, storeAssignment } from '../../persistence/storedAssignments.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';

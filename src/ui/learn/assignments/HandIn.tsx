@@ -5,7 +5,7 @@ import { DialogActions } from '../../components/DialogActions.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
 import { useAssignmentState } from './currentAssignment.ts';

@@ -5,7 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { loadAssignment, removeAssignment, storedAssignments } from '../../persistence/storedAssignments.ts';
 import styles from './Assignments.module.css';
 import { openAssignment } from './currentAssignment.ts';

@@ -13,7 +13,7 @@ import { joinSentences } from '../../core/announcer/announcer.ts';
 import { useAnnouncedElement, useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { revealChallenge, useDisclosure, useIsOperatorView } from '../../core/disclosureContext.tsx';
-import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useLanguage, useTimedFrame } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';

@@ -8,7 +8,7 @@ import { AnswerList } from '../../components/question/AnswerList.tsx';
 import { lettersOf } from '../../components/question/answerLetters.ts';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useShortcut } from '../../core/keyboardShortcuts.ts';
+import { useShortcut } from '../../core/keyboard/keyboardShortcuts.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';

@@ -7,7 +7,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage, useRunState } from '../../core/hooks.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import { FILE_LESSON_ID } from '../../core/stores/activity.ts';
 import { findLesson } from '../../persistence/storedLessons.ts';
 import { isSameLesson, listStoredLessons } from '../lessons/ownLessons.ts';

@@ -1,6 +1,6 @@
 /** Binds the keys of a presentation remote in either window of a class, and keeps that window's screen awake. */
 import { useEffect } from 'react';
-import { useShortcut } from '../../core/keyboardShortcuts.ts';
+import { useShortcut } from '../../core/keyboard/keyboardShortcuts.ts';
 import type { PresenterCommand } from './channelProtocol.ts';
 
 /** @param hasBlankKey false in a window without the app's settings store, if single-key shortcuts are off */

@@ -5,7 +5,7 @@ import { exampleGoProgram } from '../../../console/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState } from '../../core/hooks.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { openPortBridge } from '../../features/externalClients/portBridge.ts';
 import { GO_SETUP, GoProgramField } from '../../features/goCode/GoCodeDialog.tsx';
 import shared from './Exhibit.module.css';

@@ -6,7 +6,7 @@ import { txnReport } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
-import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/playhead/useHistoryQuery.ts';
 import { Txn } from '../../regions/panels/inspector/txn/Txn.tsx';
 import shared from './Exhibit.module.css';
 import { bookingOf, FREE_SEAT, SEAT_KEY } from './seatBooking.ts';

@@ -4,7 +4,7 @@ import { Button } from '../../components/Button.tsx';
 import { copyFieldToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 import { fetchNetworkUrls } from '../../features/share/networkUrls.ts';
 
 /** The page's address for other people, chosen as for a shared run. Undefined: this copy makes no links. */

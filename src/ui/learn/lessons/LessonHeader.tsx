@@ -7,7 +7,7 @@ import styles from '../../components/TaskHeader.module.css';
 import { TaskHeader } from '../../components/TaskHeader.tsx';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { useArrangement, useLanguage } from '../../core/hooks.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { useTextForm } from '../../core/views/textForm.ts';

@@ -8,7 +8,7 @@ import styles from '../../components/TaskHeader.module.css';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useLanguage, useRunState } from '../../core/hooks.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';

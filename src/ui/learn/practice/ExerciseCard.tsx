@@ -10,7 +10,7 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { MultipleChoice } from '../../components/question/MultipleChoice.tsx';
 import { announce } from '../../core/announcer/announcer.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { useKeptState } from '../../core/keptState.ts';
 import styles from './ExerciseCard.module.css';
 import { Explanation } from './Explanation.tsx';

@@ -11,7 +11,7 @@ import { joinSentences } from '../../core/announcer/announcer.ts';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
-import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { useActivity, useFrame, useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
 import { useKeptState } from '../../core/keptState.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';

@@ -8,7 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
-import { useWindowSize } from '../../core/useWindowSize.ts';
+import { useWindowSize } from '../../core/size/useWindowSize.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
 import { KeysTab } from './KeysTab.tsx';
 import { LeasesTab } from './LeasesTab.tsx';

@@ -3,7 +3,7 @@ import type { Bytes, Result } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
 import { download } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { thisCopy } from '../../core/thisCopy.ts';
+import { thisCopy } from '../../core/hosting/thisCopy.ts';
 
 /**
  * Downloads a run without its hidden passwords. Rejects if the format's chunk fails to load.

@@ -18,7 +18,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked, singlePane } from '../../core/consoles/consolePanes.ts';
 import { hasSideConsoles } from '../../core/consoles/sideConsoles.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { parkFocus } from '../../core/focusOrigin.ts';
+import { parkFocus } from '../../core/focus/focusOrigin.ts';
 import { useArrangement, useFrame, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
 import styles from './ConsolePane.module.css';

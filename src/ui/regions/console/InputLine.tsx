@@ -3,7 +3,7 @@
 import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useRef } from 'react';
 import { encodeNewlines, wantsInput, wantsSecret } from '../../../console/index.ts';
 import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
-import { useHeldKey } from '../../core/keyboardShortcuts.ts';
+import { useHeldKey } from '../../core/keyboard/keyboardShortcuts.ts';
 import styles from './CommandLine.module.css';
 import { type EditableLine, editByChord, insert, lineOf, skipToPlaceholder } from './prompt/lineEditing.ts';
 import type { LineEditor } from './prompt/useLineEditor.ts';

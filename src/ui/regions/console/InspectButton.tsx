@@ -2,7 +2,7 @@
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRun, useSettings } from '../../core/hooks.ts';
-import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useHasInspector } from '../../core/selection/inspectorContext.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './InspectButton.module.css';
 

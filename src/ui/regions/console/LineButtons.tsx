@@ -5,7 +5,7 @@ import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { useArrangement } from '../../core/hooks.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import styles from './CommandLine.module.css';
 
 interface LineButtonsProps {

@@ -24,7 +24,7 @@ import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
 import { linesReadByCommands, memberAtLine } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { isKeyboardFocus } from '../../core/focusOrigin.ts';
+import { isKeyboardFocus } from '../../core/focus/focusOrigin.ts';
 import { useFrame, useRun, useSelection } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import type { Selectable } from '../../core/stores/selection.ts';

@@ -2,7 +2,7 @@
 import type { Hint } from '../../../console/index.ts';
 import { type ProcedureHintType, procedureHint } from '../../../view/index.ts';
 import type { ActionKind } from '../../../workers/index.ts';
-import { isOffered } from '../../core/offeredActions.ts';
+import { isOffered } from '../../core/actions/offeredActions.ts';
 import type { ChallengeActions } from '../../core/stores/pageState.ts';
 
 /** These advise stopping a member in order to replace its data, or say only that a wipe failed. */

@@ -1,7 +1,7 @@
 /** Makes a console's output and prompt act as one terminal: wherever the focus is, typing and pasting go to the prompt. */
 import type { KeyboardEvent } from 'react';
-import { isKeyboardFocus } from '../../core/focusOrigin.ts';
-import { shortcutKeyOf } from '../../core/keyEvents.ts';
+import { isKeyboardFocus } from '../../core/focus/focusOrigin.ts';
+import { shortcutKeyOf } from '../../core/keyboard/keyEvents.ts';
 import type { OutputScroll } from './output/useOutputScroll.ts';
 import { isEditingChord } from './prompt/lineEditing.ts';
 

@@ -3,7 +3,7 @@
  */
 import { useLayoutEffect } from 'react';
 import { takeFocusRequest } from '../../core/consoles/carriedSessions.ts';
-import { isFocusFree } from '../../core/focusRecovery.ts';
+import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
 
 export function useCarriedFocus(focusInput: () => void): void {

@@ -5,7 +5,7 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { DataCell, DataColumn, DataRow as Row } from '../../../view/index.ts';
 import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { showKeyInStore } from '../../core/storeNavigation.ts';
+import { showKeyInStore } from '../../core/selection/storeNavigation.ts';
 import { keyEnds, keyTail } from '../log/cellText.ts';
 import styles from './DataTable.module.css';
 

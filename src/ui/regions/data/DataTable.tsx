@@ -5,8 +5,8 @@ import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQu
 import { useMessages } from '../../core/appContext.tsx';
 import { columnCount } from '../../core/format/textWidth.ts';
 import { useExampleCalls } from '../../core/hooks.ts';
-import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
-import { useSampledFrame } from '../../core/useSampledFrame.ts';
+import { useAnimatesChanges } from '../../core/playhead/useAnimatesChanges.ts';
+import { useSampledFrame } from '../../core/playhead/useSampledFrame.ts';
 import { DataRow } from './DataRow.tsx';
 import styles from './DataTable.module.css';
 import { useTableRoom } from './useTableRoom.ts';

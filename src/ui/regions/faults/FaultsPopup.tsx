@@ -5,9 +5,9 @@ import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';
+import { canSlowAll } from '../../core/actions/offeredActions.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
-import { canSlowAll } from '../../core/offeredActions.ts';
 import { ChaosControls } from './chaos/ChaosControls.tsx';
 import styles from './FaultsPopup.module.css';
 

@@ -5,9 +5,9 @@
 import { canDuplicate, type MessageDetails, singleMessageFault, timeOfBroadcast, timeOnLink } from '../../../view/index.ts';
 import type { Fault } from '../../../workers/index.ts';
 import { SLOW_LATENCY } from '../../core/actions/faultActions.ts';
+import { isOffered } from '../../core/actions/offeredActions.ts';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { usePageState, usePublishedFrame } from '../../core/hooks.ts';
-import { isOffered } from '../../core/offeredActions.ts';
 import { isReadOnly } from '../../core/stores/activity.ts';
 
 interface MessageFault {

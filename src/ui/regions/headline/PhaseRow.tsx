@@ -2,7 +2,7 @@
 import type { PhaseRowData, RowPhase } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
-import { useGoToPhase } from '../../core/usePhaseVisit.ts';
+import { useGoToPhase } from '../../core/playhead/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './PhaseRow.module.css';

@@ -12,7 +12,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useTimedFrame } from '../../core/hooks.ts';
 import { useKeptState } from '../../core/keptState.ts';
-import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/playhead/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {

@@ -14,8 +14,8 @@ import {
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useFrame, useRun, useRunState } from '../../core/hooks.ts';
-import { useHasInspector } from '../../core/inspectorContext.ts';
-import { showCallInStore } from '../../core/storeNavigation.ts';
+import { useHasInspector } from '../../core/selection/inspectorContext.ts';
+import { showCallInStore } from '../../core/selection/storeNavigation.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Headline.module.css';
 

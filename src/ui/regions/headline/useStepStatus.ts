@@ -25,7 +25,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useRun } from '../../core/hooks.ts';
-import { useStep } from '../../core/useStep.ts';
+import { useStep } from '../../core/playhead/useStep.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { describeEntry } from '../log/LogCell.tsx';
 

@@ -6,7 +6,7 @@ import { type HistoryConflict, type HistoryOperation, historyVerdict, type Order
 import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRun, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
 import { useKeptState } from '../../core/keptState.ts';
-import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/playhead/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
 
 /** The most operations that are loaded at a time. It bounds the cost of a query and a layout, however long the run is. */

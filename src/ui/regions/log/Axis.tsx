@@ -1,6 +1,6 @@
 /** The header row of indexes. */
 import { useMessages } from '../../core/appContext.tsx';
-import { useMarks } from '../../core/useMention.ts';
+import { useMarks } from '../../core/selection/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { GAP, labelStep } from './layout.ts';
 import type { MemberRowProps } from './MemberRow.tsx';

@@ -2,7 +2,7 @@
 import { revisionOfEntry } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useArrangement, useFrame } from '../../core/hooks.ts';
-import { showRevisionInStore } from '../../core/storeNavigation.ts';
+import { showRevisionInStore } from '../../core/selection/storeNavigation.ts';
 import styles from './ReplicatedLog.module.css';
 
 export function BackToStore({ term, index }: { readonly term: number; readonly index: number }) {

@@ -1,6 +1,6 @@
 /** A member's commit marker: a bar in its row of the log, after the last entry that it knows to be committed. */
 import { m } from 'framer-motion';
-import { CHANGE_TRANSITION } from '../../core/useAnimatesChanges.ts';
+import { CHANGE_TRANSITION } from '../../core/playhead/useAnimatesChanges.ts';
 import styles from './MemberRow.module.css';
 
 interface CommitMarkerProps {

@@ -2,9 +2,9 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import type { TermRun } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { startDrag } from '../../core/drag.ts';
+import { startDrag } from '../../core/pointer/drag.ts';
+import { useLatest } from '../../core/rendering/useLatest.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { useLatest } from '../../core/useLatest.ts';
 import styles from './LogScrollbar.module.css';
 
 interface LogScrollbarProps {

@@ -3,7 +3,7 @@ import { type LogRow, needsRepair } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun } from '../../core/hooks.ts';
 import { useKeptFlag } from '../../core/keptState.ts';
-import { useIsStepping } from '../../core/useStep.ts';
+import { useIsStepping } from '../../core/playhead/useStep.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ProgressIcon, ZoomIcon } from './icons.tsx';
 import styles from './ReplicatedLog.module.css';

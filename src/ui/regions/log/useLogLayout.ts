@@ -22,10 +22,10 @@ import {
 import { useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useClearedAt, useHasChallenge, useRun } from '../../core/hooks.ts';
+import { useSampledFrame } from '../../core/playhead/useSampledFrame.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
+import { useNamed } from '../../core/selection/useMention.ts';
 import { lengthAt } from '../../core/theme/cssTokens.ts';
-import { useNamed } from '../../core/useMention.ts';
-import { useSampledFrame } from '../../core/useSampledFrame.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { drawnGrid } from './drawnGrid.ts';
 import { type CellRoom, fitLargeCells, type LargeCells } from './largeCells.ts';

@@ -3,10 +3,10 @@ import { type RefObject, useMemo, useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { followersUnderRepair, type NextIndexMark, type StepMarks } from '../../../view/index.ts';
 import { useFrame } from '../../core/hooks.ts';
+import { useIsStepping, useShowsSteps } from '../../core/playhead/useStep.ts';
+import { useStepMarks } from '../../core/playhead/useStepMarks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useAfterLayout } from '../../core/rendering/useAfterLayout.ts';
-import { useIsStepping, useShowsSteps } from '../../core/useStep.ts';
-import { useStepMarks } from '../../core/useStepMarks.ts';
 
 export interface LogMarks extends StepMarks {
   /** The rows have gaps for the signs, the markers and the count. That holds from step to step, so that the rows stay in place. */

@@ -1,8 +1,8 @@
 /** The indicator of the invariants at the playhead. It is the content of their panel's button, in the row of tabs. */
 import { useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
-import { useIsMonitored } from '../../core/useIsMonitored.ts';
-import { useInvariantCaveat, useLatestViolation } from '../../core/useLatestViolation.ts';
+import { useIsMonitored } from '../../core/playhead/useIsMonitored.ts';
+import { useInvariantCaveat, useLatestViolation } from '../../core/playhead/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
 import { OutlineIcon } from './shared/OutlineIcon.tsx';
 

@@ -1,6 +1,6 @@
 /** A row of voters, those that count first, with a line at the quorum size and each voter's state below it. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useHasInspector } from '../../core/inspectorContext.ts';
+import { useHasInspector } from '../../core/selection/inspectorContext.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './VotersBar.module.css';
 
@@ -39,7 +39,7 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
   const hasButtons = useHasInspector() && isElection;
   const inspectVote = (voter: number) => {
     const frame = app.runs.getState().run.frame();
-    import('../../core/inspectorSubjects.ts')
+    import('../../core/selection/inspectorSubjects.ts')
       .then(async ({ voteSubject }) => app.inspect(await voteSubject(app.runs.getState().run, frame, voter)))
       .catch(app.actions.reportChunkError);
   };

@@ -11,7 +11,7 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useSequenceView } from '../../core/hooks.ts';
-import { isInFrame } from '../../core/sandboxedFrame.ts';
+import { isInFrame } from '../../core/hosting/sandboxedFrame.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import type { DiagramController } from './controller.ts';
 import type { ImageFormat } from './exportDiagram.ts';

@@ -1,6 +1,6 @@
 /** Pointer and keyboard input of a diagram with lanes and a time axis: click, drag, pinch, wheel and keys. */
 
-import { startDrag } from '../../core/drag.ts';
+import { startDrag } from '../../core/pointer/drag.ts';
 import type { Scrub } from '../../core/run/movePlayhead.ts';
 import type { DiagramBox, DiagramPoint } from './layout/primitives.ts';
 

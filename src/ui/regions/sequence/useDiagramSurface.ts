@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { useArrangement } from '../../core/hooks.ts';
-import { useCanvasSize } from '../../core/useCanvasSize.ts';
+import { useCanvasSize } from '../../core/size/useCanvasSize.ts';
 import { attachGestures, type GestureTarget, handleKey } from './gestures.ts';
 
 /** @param describe the tooltip of an item; it must keep its identity */

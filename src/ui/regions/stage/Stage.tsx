@@ -3,7 +3,6 @@
 import { memo, useMemo, useRef, useState } from 'react';
 import { cutState } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useShownKey } from '../../core/followedKey.ts';
 import {
   useArrangement,
   useFrame,
@@ -16,6 +15,7 @@ import {
   useStageTool,
 } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { useShownKey } from '../../core/selection/followedKey.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { ActionTarget, useActionTarget } from './ActionTarget.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';

@@ -1,7 +1,7 @@
 /** The tally at the leader, which fills as the acknowledgements of a write arrive. The row of phases has its text version. */
 import { useMessages } from '../../core/appContext.tsx';
+import { usePhaseRow } from '../../core/playhead/usePhaseRow.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { usePhaseRow } from '../../core/usePhaseRow.ts';
 import { useClientCards } from './clients/ClientLayer.tsx';
 import { lineHeight } from './geometry/memberBounds.ts';
 import { round } from './geometry/svgPaths.ts';

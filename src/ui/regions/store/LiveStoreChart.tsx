@@ -7,11 +7,11 @@ import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/ind
 import { useApp } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
 import { useActivity, useArrangement, useRun, useRunState, useSelection, useTimedFrame } from '../../core/hooks.ts';
-import { useHasInspector } from '../../core/inspectorContext.ts';
 import { useKeptState } from '../../core/keptState.ts';
-import { deselectAtNextCommand } from '../../core/storeNavigation.ts';
-import { useAnimatesChanges } from '../../core/useAnimatesChanges.ts';
-import { useNamed } from '../../core/useMention.ts';
+import { useAnimatesChanges } from '../../core/playhead/useAnimatesChanges.ts';
+import { useHasInspector } from '../../core/selection/inspectorContext.ts';
+import { deselectAtNextCommand } from '../../core/selection/storeNavigation.ts';
+import { useNamed } from '../../core/selection/useMention.ts';
 import { useHighlight } from '../log/highlight.ts';
 import type { ChartCapacity } from './chart/chartLayout.ts';
 import { StoreChart } from './chart/StoreChart.tsx';

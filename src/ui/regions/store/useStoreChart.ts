@@ -14,8 +14,8 @@ import {
 } from '../../../view/index.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useArrangement, useClearedAt, usePageState, useRun, useRunState, useSelection } from '../../core/hooks.ts';
+import { useHistoryQuery } from '../../core/playhead/useHistoryQuery.ts';
 import { markedItemOf, type Selectable, type Selection } from '../../core/stores/selection.ts';
-import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 
 /** Real time between two queries while a workload plays. Each of its writes moves every bar. */
 const WORKLOAD_INTERVAL_MS = 500;

@@ -10,10 +10,10 @@ import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.t
 import { formatClock } from '../../core/format/formatTime.ts';
 import { textWidth } from '../../core/format/textWidth.ts';
 import { useArrangement, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useCanvasSize } from '../../core/size/useCanvasSize.ts';
 import { canAnnotate } from '../../core/stores/runs.ts';
-import { useCanvasSize } from '../../core/useCanvasSize.ts';
 import { MIN_SPAN, type Plot, RIGHT_MARGIN, type Span, spanFor } from './geometry.ts';
 import { LazyAnnotationRow, LazyWorkloadChart, useHasAnnotations } from './lazyRows.ts';
 import { createMarkerRow } from './markerRow.ts';

@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { useIsScrubbing, usePainter, usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { type CanvasSize, prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
-import { useCanvasSize } from '../../core/useCanvasSize.ts';
+import { useCanvasSize } from '../../core/size/useCanvasSize.ts';
 import type { Plot } from './geometry.ts';
 import { formatLatency, paintChart } from './paintWorkloadChart.ts';
 import styles from './WorkloadChart.module.css';

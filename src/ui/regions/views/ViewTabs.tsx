@@ -11,7 +11,7 @@ import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useIsOperatorView } from '../../core/disclosureContext.tsx';
 import { useArrangement, useBranchCount } from '../../core/hooks.ts';
-import { useKeyHints } from '../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isPanel, PANEL_KEYS, PANELS, type PanelId, TIME_VIEWS, VIEW_KEYS, VIEWS, type ViewId } from '../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../core/views/viewNames.ts';

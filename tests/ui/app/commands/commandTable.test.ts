@@ -11,7 +11,7 @@ import { menuItemsOf } from '../../../../src/ui/app/commands/menuItems.ts';
 import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import { search } from '../../../../src/ui/app/commands/search.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { handleShortcut } from '../../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import type { MenuItem } from '../../../../src/ui/core/menuItem.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createSceneRun } from '../../inlineRun.ts';

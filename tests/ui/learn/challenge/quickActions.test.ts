@@ -4,7 +4,7 @@ import { assert, describe, expect, test } from 'vitest';
 import { INTRO_ID, judgeChallenge, LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import type { QuickAction } from '../../../../src/runs/index.ts';
 import { nextPutLine } from '../../../../src/ui/core/actions/nextPutValue.ts';
-import { isOffered, isQuickActionOffered } from '../../../../src/ui/core/offeredActions.ts';
+import { isOffered, isQuickActionOffered } from '../../../../src/ui/core/actions/offeredActions.ts';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
 import { actionBarItems } from '../../../../src/ui/regions/headline/actionBarItems.ts';

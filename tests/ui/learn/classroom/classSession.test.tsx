@@ -7,7 +7,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { AppProvider } from '../../../../src/ui/core/appContext.tsx';
 import { useArrangement } from '../../../../src/ui/core/hooks.ts';
-import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { useKeyboardShortcuts } from '../../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import { whenStarted } from '../../../../src/ui/core/stores/runs.ts';
 import { beginClass, endClass } from '../../../../src/ui/learn/classroom/classSession.ts';
 import { ProjectorView } from '../../../../src/ui/learn/classroom/ProjectorView.tsx';

@@ -10,7 +10,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { PartialLessonNote } from '../../../../src/ui/components/PartialLessonNote.tsx';
 import { findAnnotatedBranch } from '../../../../src/ui/core/actions/annotatedBranch.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
-import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { handleShortcut } from '../../../../src/ui/core/keyboard/keyboardShortcuts.ts';
 import { shownAnnotations } from '../../../../src/ui/core/run/annotationNavigation.ts';
 import { whenStarted } from '../../../../src/ui/core/stores/runs.ts';
 import { createClassroomController } from '../../../../src/ui/learn/classroom/classroomController.ts';

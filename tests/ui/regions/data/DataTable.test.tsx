@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { useShownKey } from '../../../../src/ui/core/followedKey.ts';
+import { useShownKey } from '../../../../src/ui/core/selection/followedKey.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { DataTable } from '../../../../src/ui/regions/data/DataTable.tsx';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';

@@ -4,7 +4,7 @@ import { act } from 'react';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { useShownKey } from '../../../../src/ui/core/followedKey.ts';
+import { useShownKey } from '../../../../src/ui/core/selection/followedKey.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { DataTable } from '../../../../src/ui/regions/data/DataTable.tsx';
 import { useHasData } from '../../../../src/ui/regions/data/useHasData.ts';

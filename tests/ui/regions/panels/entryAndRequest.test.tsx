@@ -3,7 +3,7 @@
 import { act, type ReactNode } from 'react';
 import { expect, it, vi } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
+import { HasInspector } from '../../../../src/ui/core/selection/inspectorContext.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';

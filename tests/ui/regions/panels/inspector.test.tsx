@@ -8,7 +8,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { voteSubject } from '../../../../src/ui/core/inspectorSubjects.ts';
+import { voteSubject } from '../../../../src/ui/core/selection/inspectorSubjects.ts';
 import type { Selectable } from '../../../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';

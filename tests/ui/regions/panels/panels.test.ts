@@ -2,9 +2,9 @@
 /** The throttle of history queries, and opening and closing panels by keyboard. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { handleShortcut } from '../../../../src/ui/core/keyboard/keyboardShortcuts.ts';
+import { createQueryThrottle } from '../../../../src/ui/core/playhead/useHistoryQuery.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { createQueryThrottle } from '../../../../src/ui/core/useHistoryQuery.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 describe('query throttle', () => {

@@ -7,7 +7,7 @@ import { Toasts } from '../../../components/Toasts.tsx';
 import { isListShown } from '../../../core/arrangement/arrange.ts';
 import { isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement } from '../../../core/hooks.ts';
-import { useIsPastMarked } from '../../../core/useIsPastMarked.ts';
+import { useIsPastMarked } from '../../../core/playhead/useIsPastMarked.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { Headline } from '../../../regions/headline/Headline.tsx';
 import { QuickActions } from '../../../regions/headline/QuickActions.tsx';

@@ -9,7 +9,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { type DesktopLayout, isStoreColumn } from '../../../core/arrangement/desktopLayout.ts';
 import { useArrangement, usePageState, useSettings } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
-import { useIsStepping } from '../../../core/useStep.ts';
+import { useIsStepping } from '../../../core/playhead/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import { isTimeView, type TimeView } from '../../../core/views/viewIds.ts';

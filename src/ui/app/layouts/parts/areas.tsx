@@ -6,7 +6,7 @@ import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { useActivity, useArrangement, useIsStarting, useMentions, useRun, useRunState } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
-import { RegionContext } from '../../../core/useMention.ts';
+import { RegionContext } from '../../../core/selection/useMention.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import styles from './areas.module.css';
 

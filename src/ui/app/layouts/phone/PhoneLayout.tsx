@@ -8,7 +8,7 @@ import { RegionHeading } from '../../../components/outline/RegionHeading.tsx';
 import { Toasts } from '../../../components/Toasts.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useActivity, useArrangement, useHasChallenge, useIsStarting, usePageState } from '../../../core/hooks.ts';
-import { useIsStepping } from '../../../core/useStep.ts';
+import { useIsStepping } from '../../../core/playhead/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { isSimplified } from '../../../core/views/drawnParts.ts';
 import type { PhoneTab } from '../../../core/views/viewIds.ts';

@@ -3,7 +3,7 @@ import { ChunkError } from '../../../components/ChunkError.tsx';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
-import { useIsPastMarked } from '../../../core/useIsPastMarked.ts';
+import { useIsPastMarked } from '../../../core/playhead/useIsPastMarked.ts';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { Stage } from '../../../regions/stage/Stage.tsx';
 import { Area, StageArea } from '../parts/areas.tsx';

@@ -5,7 +5,7 @@ import { formatRichHint } from '../../../../i18n/index.ts';
 import { ProposedCommand, TextWithProposals } from '../../../components/proposal/ProposedCommand.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { typedLineOf } from '../../../core/consoles/sessionLines.ts';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useHasInspector } from '../../../core/selection/inspectorContext.ts';
 import styles from './Scrollback.module.css';
 
 export type SessionHintLine = Extract<SessionLine, { readonly kind: 'hint' }>;

@@ -12,7 +12,7 @@ import {
 } from '../../../../console/index.ts';
 import { loadRunFormat } from '../../../../workers/index.ts';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
-import { createQueryThrottle } from '../../../core/useHistoryQuery.ts';
+import { createQueryThrottle } from '../../../core/playhead/useHistoryQuery.ts';
 import { applyCompletion, type EditableLine, insert, lineOf } from './lineEditing.ts';
 import { type HistorySearcher, useHistorySearch } from './useHistorySearch.ts';
 

@@ -4,7 +4,7 @@ import { fitsField } from '../../../../console/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import styles from './TxnForm.module.css';
 
 interface ChoiceProps<T extends string> {

@@ -4,9 +4,9 @@ import { type AnyRule, type Decision, decidingRules } from '../../../../view/ind
 import { currentStep, previousStepTime, type RunHistory } from '../../../../workers/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useArrangement, useRun, useRunState, useSelection, useTimedFrame } from '../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import { whenStarted } from '../../../core/stores/runs.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 
 /** `any`: the next use, or else the previous one. */
 export type Direction = 'next' | 'previous' | 'any';

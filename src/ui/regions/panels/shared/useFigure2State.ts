@@ -1,7 +1,7 @@
 /** Queries the variables of Figure 2's State box on one member, at the playhead. */
 import type { Figure2State, PersistentState } from '../../../../view/index.ts';
 import { useFrame, useTimedFrame } from '../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 
 interface MemberVariables {
   /** The one that the values belong to, which is the previous one until the next result arrives. */

@@ -9,7 +9,7 @@ import { type Flight, type Frame, toVoteRejection } from '../../../../view/index
 import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePublishedFrame, useRun, useSelection } from '../../../core/hooks.ts';
-import { isSimpleView, useHasInspector } from '../../../core/inspectorContext.ts';
+import { isSimpleView, useHasInspector } from '../../../core/selection/inspectorContext.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition } from '../geometry/flightPosition.ts';

@@ -3,9 +3,9 @@
  * in the inspector.
  */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { useHasInspector } from '../../../core/selection/inspectorContext.ts';
+import { useMention } from '../../../core/selection/useMention.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { lineHeight } from '../geometry/memberBounds.ts';
 import { round } from '../geometry/svgPaths.ts';

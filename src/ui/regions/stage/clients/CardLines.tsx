@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import { hasBusyClients, hasPassed } from '../../../../view/index.ts';
 import { useFrame, usePainter, useRun } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
-import { useNamed } from '../../../core/useMention.ts';
+import { useNamed } from '../../../core/selection/useMention.ts';
 import { along, type Point, type Rect, type Segment, segmentsOf } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { lengthOf, linkTransform } from '../links/LinkLine.tsx';

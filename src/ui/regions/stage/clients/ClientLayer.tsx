@@ -2,7 +2,7 @@
 
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
-import { usePhaseRow } from '../../../core/usePhaseRow.ts';
+import { usePhaseRow } from '../../../core/playhead/usePhaseRow.ts';
 import { isPlaced } from '../geometry/layout.ts';
 import { type Rect, segmentsOf } from '../geometry/primitives.ts';
 import { placeSidesNote } from '../plan/partitionLabels.ts';

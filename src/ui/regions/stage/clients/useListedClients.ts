@@ -7,7 +7,7 @@ import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import type { TextFont } from '../../../core/format/textWidth.ts';
 import { useRun, useRunState } from '../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { baseRadiusOf } from '../geometry/ring.ts';
 import type { ListedClient } from './listCards.ts';

@@ -3,7 +3,7 @@ import { useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 're
 import type { Run } from '../../../../workers/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { usePainter, useRun, useRunState } from '../../../core/hooks.ts';
-import { useStep } from '../../../core/useStep.ts';
+import { useStep } from '../../../core/playhead/useStep.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { FlightLabel } from '../canvas/paintLabels.ts';
 import { useClientCards } from '../clients/ClientLayer.tsx';

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { shortcutKeyOf } from '../../../core/keyEvents.ts';
+import { shortcutKeyOf } from '../../../core/keyboard/keyEvents.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
 import { distanceToSegment } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';

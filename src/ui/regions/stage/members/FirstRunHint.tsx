@@ -1,8 +1,8 @@
 /** The first-run hint for cutting a link. It is retired once the user has done it, or after the third visit. */
 import { AnimatePresence, m } from 'framer-motion';
+import { isOffered } from '../../../core/actions/offeredActions.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useMedia, usePageState, useSettings } from '../../../core/hooks.ts';
-import { isOffered } from '../../../core/offeredActions.ts';
 import type { FirstRunHintId } from '../../../core/stores/settings.ts';
 import type { Point } from '../geometry/primitives.ts';
 import styles from './FirstRunHint.module.css';

@@ -3,8 +3,8 @@
 import { type KeyboardEvent, memo, type Ref } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import { useArrangement } from '../../../core/hooks.ts';
+import { useMention } from '../../../core/selection/useMention.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { useMention } from '../../../core/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { hasOneRoleLine, hasTermInside, miniLogHeight, roleRect, thickTimerBand } from '../geometry/memberBounds.ts';

@@ -1,7 +1,7 @@
 /** The place below a member: the end of its log, and its value of the key in question. */
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
-import { useMarks, useNamed } from '../../../core/useMention.ts';
+import { useMarks, useNamed } from '../../../core/selection/useMention.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import {

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { MenuPopup, Popover } from '../../../components/popups/popups.ts';
 import type { MenuItem } from '../../../core/menuItem.ts';
-import { useWindowSize } from '../../../core/useWindowSize.ts';
+import { useWindowSize } from '../../../core/size/useWindowSize.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { CLOCK_PATH, DISK_PATH, SWAP_PATH } from '../geometry/svgPaths.ts';

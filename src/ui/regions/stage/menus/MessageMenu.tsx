@@ -2,7 +2,7 @@
 import { memberName } from '../../../../base/index.ts';
 import type { MessageDetails } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import { useMessageFaults } from '../../faults/useMessageFaults.ts';
 import type { FlightHit } from '../geometry/flightHitTest.ts';
 import { MenuPopover, type StageMenuItem } from './MenuPopover.tsx';

@@ -3,7 +3,7 @@
  */
 import type { MemberFrame } from '../../../../view/index.ts';
 import type { ActionKind } from '../../../../workers/index.ts';
-import { isOffered } from '../../../core/offeredActions.ts';
+import { isOffered } from '../../../core/actions/offeredActions.ts';
 import type { ChallengeActions } from '../../../core/stores/pageState.ts';
 import type { StageMenuItem } from './MenuPopover.tsx';
 import { memberLinkItems } from './memberLinkItems.ts';

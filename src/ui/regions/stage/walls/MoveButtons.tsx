@@ -3,9 +3,9 @@
 import type { CSSProperties } from 'react';
 import { deepEqual, memberName } from '../../../../base/index.ts';
 import type { Sides } from '../../../../view/index.ts';
+import { isOffered } from '../../../core/actions/offeredActions.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useSelection, useStageTool } from '../../../core/hooks.ts';
-import { isOffered } from '../../../core/offeredActions.ts';
 import { isAlone, movableSides } from '../../../core/run/seats.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';

@@ -3,8 +3,8 @@
 import { type PointerEvent, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { startDrag, TOUCH_TOLERANCE } from '../../../core/drag.ts';
-import { useLatest } from '../../../core/useLatest.ts';
+import { startDrag, TOUCH_TOLERANCE } from '../../../core/pointer/drag.ts';
+import { useLatest } from '../../../core/rendering/useLatest.ts';
 import type { PlacedWall } from '../geometry/divideStage.ts';
 import { isPlaced } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';

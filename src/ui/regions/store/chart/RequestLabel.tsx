@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { truncate } from '../../../../base/index.ts';
 import type { DrawnRequest, StoreChartData } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useMention } from '../../../core/useMention.ts';
+import { useMention } from '../../../core/selection/useMention.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';

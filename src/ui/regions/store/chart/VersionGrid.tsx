@@ -5,7 +5,7 @@ import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../v
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
 import { textWidth } from '../../../core/format/textWidth.ts';
-import { useMarks } from '../../../core/useMention.ts';
+import { useMarks } from '../../../core/selection/useMention.ts';
 import { type ChartScroll, hasRow, inEm, type StoreChartLayout } from './chartLayout.ts';
 import { barNear, type ChartCursor, clampCursor, initialCursor, moveCursor, scrollBy, scrollToCursor } from './chartNavigation.ts';
 import { keyCaption, lockOwner, markedRevision, pastReads } from './chartTexts.ts';

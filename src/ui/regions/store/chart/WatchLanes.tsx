@@ -3,7 +3,7 @@ import { memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import type { StoreChartData, WatchLane } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useMarks } from '../../../core/useMention.ts';
+import { useMarks } from '../../../core/selection/useMention.ts';
 import { keyEnds } from '../../log/cellText.ts';
 import styles from './ChartFooter.module.css';
 import { type ChartColumns, columnSpan, inEm } from './chartLayout.ts';

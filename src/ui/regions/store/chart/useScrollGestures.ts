@@ -1,7 +1,7 @@
 /** Turns the wheel and touch drags into steps of whole rows and columns. */
 import { type DOMAttributes, type RefObject, useRef } from 'react';
-import { startDrag, TOUCH_TOLERANCE } from '../../../core/drag.ts';
-import { useLatest } from '../../../core/useLatest.ts';
+import { startDrag, TOUCH_TOLERANCE } from '../../../core/pointer/drag.ts';
+import { useLatest } from '../../../core/rendering/useLatest.ts';
 
 /** The distance of one step, em. */
 const STEP = { x: 5, y: 3 };

@@ -6,7 +6,7 @@ import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement, useFrame } from '../../../core/hooks.ts';
 import { useKeptState } from '../../../core/keptState.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';
 import { PanelPending } from '../../panels/shared/QueryPending.tsx';

@@ -4,7 +4,7 @@
 import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useClientName, useMessages } from '../../../core/appContext.tsx';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import shared from '../../panels/shared/List.module.css';
 import styles from './LockQueues.module.css';
 import { RevisionButton } from './RevisionButton.tsx';

@@ -9,9 +9,9 @@ import { FillPromptContext, ProposedCommand } from '../../../components/proposal
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatSize } from '../../../core/format/formatSize.ts';
 import { useArrangement, useFrame, usePageState, useSelection } from '../../../core/hooks.ts';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { showEntryInLog } from '../../../core/storeNavigation.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
+import { useHasInspector } from '../../../core/selection/inspectorContext.ts';
+import { showEntryInLog } from '../../../core/selection/storeNavigation.ts';
 import { LeaseClient } from './LeaseClient.tsx';
 import { useStoreQueryKey } from './revisionHooks.ts';
 import styles from './SelectedVersion.module.css';

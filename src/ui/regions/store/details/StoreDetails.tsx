@@ -2,8 +2,8 @@
 
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useArrangement } from '../../../core/hooks.ts';
-import { useHasInspector } from '../../../core/inspectorContext.ts';
-import { useKeyHints } from '../../../core/singleKeyShortcuts.ts';
+import { useKeyHints } from '../../../core/keyboard/singleKeyShortcuts.ts';
+import { useHasInspector } from '../../../core/selection/inspectorContext.ts';
 import { STORE_DETAILS } from '../../../core/views/viewIds.ts';
 import { MemberMenu } from '../../panels/shared/MemberSelect.tsx';
 import styles from './Details.module.css';

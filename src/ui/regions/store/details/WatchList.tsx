@@ -18,7 +18,7 @@ import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import shared from '../../panels/shared/List.module.css';
 import { EmptyState } from '../../panels/shared/Panel.tsx';

@@ -9,7 +9,7 @@ import { useBranchCount, usePainter, useRun, useRunState } from '../../../core/h
 import { lazyComponent } from '../../../core/lazy/lazyComponent.tsx';
 import { createLatestCache } from '../../../core/rendering/latestCache.ts';
 import { prepareCanvas } from '../../../core/rendering/prepareCanvas.ts';
-import { useCanvasSize } from '../../../core/useCanvasSize.ts';
+import { useCanvasSize } from '../../../core/size/useCanvasSize.ts';
 import type { ScaleListener } from '../branches/BranchTracks.tsx';
 import { type Plot, xOf } from '../geometry.ts';
 import { LazyAnnotationRow, LazyWorkloadChart, useHasAnnotations } from '../lazyRows.ts';

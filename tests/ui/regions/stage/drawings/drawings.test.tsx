@@ -16,8 +16,8 @@ import { type CanvasRecorder, createCanvasRecorder } from '../../../../../src/ui
 import { AppProvider, createAppServices, MessagesProvider } from '../../../../../src/ui/core/appContext.tsx';
 import { PageDisclosure } from '../../../../../src/ui/core/disclosureContext.tsx';
 import { isComponentLoading } from '../../../../../src/ui/core/lazy/lazyComponent.tsx';
+import { hasPendingQuery } from '../../../../../src/ui/core/playhead/useHistoryQuery.ts';
 import { createSettings } from '../../../../../src/ui/core/stores/settings.ts';
-import { hasPendingQuery } from '../../../../../src/ui/core/useHistoryQuery.ts';
 import { createTestRoot } from '../../../testRoot.ts';
 import { markupOf } from './markup.ts';
 import { openScene, SCENES, type Scene } from './scenes.ts';

@@ -17,7 +17,7 @@ import {
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatSize } from '../../../../core/format/formatSize.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/playhead/useHistoryQuery.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';

@@ -7,7 +7,7 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosedUntil } from '../../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun, useTimedFrame } from '../../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/playhead/useHistoryQuery.ts';
 import { MessageView } from '../message/MessageView.tsx';
 import { messageNameOf } from '../message/messageName.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';

@@ -16,7 +16,7 @@ import {
 } from '../../../../../view/index.ts';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
 import { usePublishedFrame, useRunState } from '../../../../core/hooks.ts';
-import { showMemberInStore } from '../../../../core/storeNavigation.ts';
+import { showMemberInStore } from '../../../../core/selection/storeNavigation.ts';
 import { useFigure2State } from '../../shared/useFigure2State.ts';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Pending } from '../parts/Pending.tsx';

@@ -1,6 +1,6 @@
 /** A link from a revision to its bars in the Store. */
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
-import { showRevisionInStore } from '../../../../core/storeNavigation.ts';
+import { showRevisionInStore } from '../../../../core/selection/storeNavigation.ts';
 import { LinkButton } from './parts.tsx';
 
 export function RevisionLink({ revision }: { readonly revision: number }) {

@@ -1,7 +1,7 @@
 /** A history query whose result depends on the exact time, such as a message's fate or a member's timers. */
 import type { RunHistory } from '../../../../../workers/index.ts';
 import { useTimedFrame } from '../../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/playhead/useHistoryQuery.ts';
 
 /** @returns undefined until the first result, which comes with the playhead at which it was queried */
 export function useQueryAtPlayhead<T>(

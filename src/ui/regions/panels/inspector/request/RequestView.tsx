@@ -9,7 +9,7 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
 import { describeLostWrite, describeResult } from '../../../../core/format/describeCall.ts';
 import { useFrame, usePublishedFrame, useRun } from '../../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/playhead/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
 import { InspectorView } from '../parts/InspectorView.tsx';
 import { Code, InspectLink } from '../parts/parts.tsx';

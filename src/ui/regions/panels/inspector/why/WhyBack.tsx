@@ -6,7 +6,7 @@ import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useRun } from '../../../../core/hooks.ts';
 import { keptStateOf } from '../../../../core/keptState.ts';
-import { useShortcut } from '../../../../core/keyboardShortcuts.ts';
+import { useShortcut } from '../../../../core/keyboard/keyboardShortcuts.ts';
 import { backStackOf, goBack, keepFocusInPanel } from '../parts/backStack.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 

@@ -2,7 +2,7 @@
 import type { WhyAnswer, WhySubject } from '../../../../../view/index.ts';
 import { useDisclosure } from '../../../../core/disclosureContext.tsx';
 import { useRunState, useTimedFrame } from '../../../../core/hooks.ts';
-import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/playhead/useHistoryQuery.ts';
 
 /** Undefined while it loads, and null if the subject does not exist at that time. */
 export function useAnswerAt(subject: WhySubject, time: number, wholeChain = false): WhyAnswer | null | undefined {
