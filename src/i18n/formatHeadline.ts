@@ -3,7 +3,7 @@
  */
 
 import type { ChangeRow, ClusterActivity, CommandResult, Explanation, Now, NowPart, Rationale } from '../view/index.ts';
-import type { ActivityStyle } from './en/headline.ts';
+import { type ActivityStyle, wordActivity } from './en/activitySentences.ts';
 import type { Messages } from './en/messages.ts';
 import { formatAction, formatActionRow, simplifyAction } from './formatAction.ts';
 import { formatNetwork, formatNetworkEffect, networkClause } from './formatNetwork.ts';
@@ -51,7 +51,7 @@ function formatActivity(messages: Messages, activity: ClusterActivity, style: Ac
         formatAction(messages, simplifyAction(activity.fault, style.isSimple))[activity.isActive ? 'active' : 'done'],
       );
     default:
-      return headline.activity(activity, names.client, style);
+      return wordActivity(headline.activities, activity, names.client, style);
   }
 }
 

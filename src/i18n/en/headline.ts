@@ -4,43 +4,30 @@
  */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { ClusterActivity, LeaderStatus, NamedWrites } from '../../view/explainHeadline.ts';
-import type { ClientName } from './clientName.ts';
+import type { LeaderStatus } from '../../view/explainHeadline.ts';
+import type { ActivitySentences, ActivityWording, WriteList } from './activitySentences.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
 import { capitalized, list, listWithVerb, NUMBERS, plural, uncapitalized } from './lists.ts';
-import { namedWrites } from './namedWrites.ts';
 import { FAILED_STARTS } from './recovery.ts';
 import { describeChanges } from './results.ts';
-
-/** Results, faults and the network have their own messages. */
-export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'network' }>;
-
-export interface ActivityStyle {
-  /** The sentence names this client as the one whose request it is about. */
-  readonly owner?: number | undefined;
-  readonly isSimple: boolean;
-  /** The list of changes words the start of a condition as an event, so that the row stays true. */
-  readonly isPast?: boolean;
-  /** Now uses a client's condition as a phrase `within` its line. */
-  readonly place?: 'start' | 'within';
-}
-
-export const headline = {
-  leaderStatus,
-  activity,
-  why,
-  refused,
-  /** Makes a sentence of a toast's text. */
-  sentence: (text: string) => `${text}.`,
-  took: (time: number) => `It took ${seconds(time)}.`,
-  /** Introduces what a client cannot know. */
-  weSee: (fact: string) => `We can see: ${fact}`,
-};
 
 /** A sentence does not begin with a digit. */
 function counted(count: number): string {
   return NUMBERS[count]?.replace(/^./, (first) => first.toUpperCase()) ?? `In all, ${count}`;
+}
+
+function whose({ owner, client, place }: ActivityWording): string {
+  return owner === undefined ? { start: 'The', within: 'the' }[place] : `${client(owner, place)}’s`;
+}
+
+function nameCommand(name: string, wording: ActivityWording): string {
+  if (['put', 'get', 'del', 'txn'].includes(name)) return `${whose(wording)} ${name}`;
+  return wording.owner ? `${whose(wording)} “${name}”` : `“${name}”`;
+}
+
+function are(members: readonly string[]): string {
+  return listWithVerb(members, 'is', 'are');
 }
 
 /** A put is named by its key and value, and any other write by its command, in quotes. */
@@ -48,8 +35,7 @@ function nameWrite(write: string): string {
   return write.startsWith('“') ? write : `write ${write}`;
 }
 
-function severalWrites(writes: NamedWrites, fate: string, isRow: boolean): string {
-  const { named, count, more } = namedWrites(writes, isRow);
+function severalWrites({ named, count, more }: WriteList, fate: string): string {
   return `${counted(count)} ${fate}: ${list(more > 0 ? [...named, `${more} more`] : named)}.`;
 }
 
@@ -104,167 +90,127 @@ const LOST_CONTACTS = {
   replies: 'get replies from a majority',
 };
 
-function activity(news: HeadlineActivity, client: ClientName, style: ActivityStyle): string {
-  const { owner, isSimple, isPast = false, place = 'start' } = style;
-  const whose = owner === undefined ? { start: 'The', within: 'the' }[place] : `${client(owner, place)}’s`;
-  const command = (name: string) =>
-    ['put', 'get', 'del', 'txn'].includes(name) ? `${whose} ${name}` : `${owner ? `${whose} ` : ''}“${name}”`;
-  const members = 'members' in news ? news.members : [];
-  const are = isPast ? listWithVerb(members, 'was', 'were') : listWithVerb(members, 'is', 'are');
-  const tense = (condition: string, event: string) => (isPast ? event : condition);
-  switch (news.type) {
-    case 'command':
-      if (news.isLost) return `${command(news.command)} is lost, and will time out.`;
-      return `${command(news.command)} ${{ yes: 'is in progress', no: 'cannot be committed for now', uncertain: 'is waiting' }[news.completes]}.`;
-    case 'waits':
-      return `${command(news.command)} had to wait.`;
-    case 'breach':
-      return `Safety was violated at this point: ${uncapitalized(describeBreach(news.breach)[0])}`;
-    case 'lostWrite': {
-      const { key, value, count } = news.write;
-      const write = value === undefined ? `the deletion of ${key}` : `${key} = ${value}`;
-      return count === 1 ? `A committed write was lost: ${write}.` : `${count} committed writes were lost, the last ${write}.`;
-    }
-    case 'dropped': {
-      const others = news.others === 0 ? '' : `, and ${plural(news.others, 'other message')}`;
-      return `Dropped: ${(!isSimple && news.message) || 'a message'} from ${news.from} to ${list(news.members)}${others}.`;
-    }
-    case 'campaigns':
-      return `${listWithVerb(news.candidates, 'asks', 'ask')} to be elected.`;
-    case 'splitVote':
-      return tense(`The votes are split: no one wins term ${news.term}.`, `The votes of term ${news.term} were split: no one won.`);
-    case 'notElected':
-      return `${news.candidate} was not elected${news.cause ? `: ${CAMPAIGN_FAILURES[news.cause]}` : ''}.`;
-    case 'campaignFailed':
-      return `${list(news.members)} did not win the election for term ${news.term}.`;
-    case 'campaigned':
-      return `${list(news.members)} started an election, for term ${news.term}.`;
-    case 'elected':
-      if (news.from !== undefined) return `${news.from} handed over to ${news.leader}, so no timer had to run out.`;
-      return `${news.leader} ${tense('is the new leader,', 'was elected')} in term ${news.term}.`;
-    case 'steppedDown': {
-      const cause = {
-        laterTerm: 'it saw a later term',
-        noQuorum: 'it heard from no majority',
-        removed: 'it was removed',
-      };
-      return `${news.member} ${isSimple ? 'stopped leading' : 'stepped down'}: ${cause[news.cause]}.`;
-    }
-    case 'majorityLost':
-      return noMajority(news, isPast, isSimple, news.isStill);
-    case 'oldLog':
-      return `${list(news.members)} lost the election: ${news.members.length === 1 ? 'its log was' : 'their logs were'} too old.`;
-    case 'majorityBack':
-      if (news.only) return `${tense(listWithVerb(news.only, 'reaches', 'reach'), `${list(news.only)} reached`)} a majority again.`;
-      return tense('There is a majority again.', 'The majority came back.');
-    case 'membership': {
-      const { unplaced = 0 } = news;
-      const nameless = Math.abs(unplaced) === 1 ? 'a member without a machine' : `${Math.abs(unplaced)} members without a machine`;
-      const parts = [
-        news.added.length > 0 && listWithVerb(news.added, 'became a voting member', 'became voting members'),
-        news.learners.length > 0 && listWithVerb(news.learners, 'became a learner', 'became learners'),
-        news.removed.length > 0 && listWithVerb(news.removed, 'was removed', 'were removed'),
-        unplaced !== 0 && `${nameless} ${Math.abs(unplaced) === 1 ? 'was' : 'were'} ${unplaced > 0 ? 'added' : 'removed'}`,
-      ];
-      return `${capitalized(parts.filter(Boolean).join(', and '))}, which made the majority ${news.needed} of ${news.voters}.`;
-    }
-    case 'follows': {
-      if (news.arrival === 'otherLeader') return `${list(members)} began to follow ${news.leader}.`;
-      const arrival = news.arrival === 'joined' ? `${list(members)} joined` : tense(`${are} back`, `${list(members)} came back`);
-      return `${arrival}, as ${members.length === 1 ? 'a follower' : 'followers'} of ${news.leader}${news.isLearner ? ' without a vote' : ''}.`;
-    }
-    case 'caughtUp':
-      if (news.entries === 0) return `${list(news.members)} learned that entry ${news.committedIndex} is committed.`;
-      if (news.entries !== undefined) return `${list(news.members)} caught up: ${plural(news.entries, 'entry', 'entries')}.`;
-      return `${list(news.members)} caught up, by ${isSimple ? 'a copy of the whole store' : 'a snapshot'}.`;
-    case 'starting':
-      return tense(
-        `${listWithVerb(members, 'is running, and knows', 'are running, and know')} no leader yet.`,
-        `${list(members)} started.`,
-      );
-    case 'storedOn':
-      return `${whose} ${nameWrite(news.write)} was stored on ${news.count} of ${news.count + members.length + (news.unplaced ?? 0)}, without ${list(members)}.`;
-    case 'writeLost':
-      if (news.later)
-        return severalWrites(news, news.isHeld ? 'writes can never be committed' : 'uncommitted writes were lost', isPast);
-      return news.isHeld
-        ? `${whose} ${nameWrite(news.write)} can never be committed.`
-        : `${whose} uncommitted ${nameWrite(news.write)} was lost.`;
-    case 'tookEffect':
-      return `${whose} ${nameWrite(news.write)} was committed after all.`;
-    case 'watchEvents': {
-      const [first = 0, second] = news.clients;
-      const subject = second === undefined ? `${client(first, 'start')}’s watch` : `${counted(news.clients.length)} watches`;
-      if (news.isLate) return `${subject} got ${plural(news.count, 'late event')}.`;
-      return `${subject} got ${news.count === 1 ? 'the change' : `${news.count} events`}.`;
-    }
-    case 'watchReplayed': {
-      const share = news.older < news.count ? `, ${news.older} of them` : '';
-      return `${client(news.clients[0] ?? 0, 'start')}’s watch got ${plural(news.count, 'event')}${share} from before it began.`;
-    }
-    case 'watchMissed':
-      return `${client(news.client, 'start')}’s watch fell behind.`;
-    case 'watchBehind':
-      return `${client(news.client, place)}’s watch is ${plural(news.count, 'event')} behind.`;
-    case 'watchBroken':
-      return `${client(news.client, 'start')}’s watch noticed that its connection to ${news.member} had broken.`;
-    case 'watchResumed':
-      return `${client(news.client, 'start')}’s watch resumed at ${news.member}, from revision ${news.revision}.`;
-    case 'watchCanceled':
-      return `${client(news.client, 'start')}’s watch was cancelled: ${news.member} had no leader.`;
-    case 'leasesRestarted': {
-      const left = news.seconds === undefined ? '' : `, from ${durationText(news.seconds * 1_000_000)}`;
-      return `${news.count === 1 ? 'The lease' : `${counted(news.count)} leases`} started again${left}.`;
-    }
-    case 'newCluster':
-      return `${news.member} forced a new cluster, which ${news.lost === 0 ? 'kept every committed entry' : `lost ${plural(news.lost, 'committed entry', 'committed entries')}`}.`;
-    case 'exited':
-      return news.cause && news.members.length === 1
-        ? FAILED_STARTS[news.cause]({ name: list(news.members) })
-        : `${list(news.members)} exited with an error.`;
-    case 'exitedRemoved':
-      return `${list(members)} learned that ${members.length === 1 ? 'it' : 'they'} had been removed, and exited.`;
-    case 'missedHeartbeats':
-      return `${list(members)} got no heartbeat from ${news.leader} in time, and asked to be elected.`;
-    case 'leaseExpired':
-      return `${news.count === 1 ? 'A lease' : `${counted(news.count)} leases`} expired${news.fastClock ? ` by ${news.fastClock}’s fast clock` : ''}, which ${describeChanges(news.changes)}.`;
-    case 'autoCompacted':
-      return `Automatic compaction discarded the revisions before ${news.revision}.`;
-    case 'replaces':
-      return `The leader overwrote entries of ${list(members)}.`;
-    case 'writeDiscarded':
-      if (news.later) return severalWrites(news, `uncommitted writes were discarded on ${list(members)}`, isPast);
-      return `${whose} uncommitted ${nameWrite(news.write)} was discarded on ${list(members)}.`;
-    case 'conflicts':
-      return `Entries of ${list(members)} conflict with the leader’s.`;
-    case 'fallsBehind':
-      return tense(`${are} behind.`, `${list(members)} fell behind.`);
-    case 'transfer':
-      return `The leader began to hand over to ${news.to}.`;
-    case 'transferFailed':
-      if (news.isTimedOut) return `${news.from} gave up handing over to ${news.to}.`;
-      return `${news.from}’s handover to ${news.to} did not complete.`;
-    case 'alarm':
-      if (news.alarm === undefined) return 'The alarm was cleared.';
-      if (isPast) return `The ${news.alarm.toUpperCase()} alarm was raised.`;
-      return news.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
-    case 'joint':
-      return tense('The members are changing, so two majorities decide.', 'A change of members began that needs two majorities.');
-    case 'stopped':
-      return tense(`${are} down.`, `${list(members)} went down.`);
-    case 'paused':
-      return `${are} paused.`;
-    case 'blocked':
-      return `${are} blocked by ${members.length === 1 ? 'its disk' : 'their disks'}.`;
-    case 'disk':
-      return `${news.member}’s disk is ${news.isStalled ? 'stalled' : 'slow'}${news.delaysWrites ? ', so every write now waits for a slow disk' : ''}.`;
-    case 'shuttingDown':
-      return tense(`${are} shutting down.`, `${list(members)} began to shut down.`);
-    case 'threw':
-      return `${list(news.members)} threw an error.`;
-    case 'cutOff':
-      return `${list(news.members)} ${tense('cannot', news.wasApart ? 'could not' : 'could no longer')} ${LOST_CONTACTS[news.lost]}.`;
-    default:
-      return unreachable(news);
-  }
-}
+const STEP_DOWN_CAUSES = { laterTerm: 'it saw a later term', noQuorum: 'it heard from no majority', removed: 'it was removed' };
+const COMMAND_STATES = { yes: 'is in progress', no: 'cannot be committed for now', uncertain: 'is waiting' };
+
+const activities: ActivitySentences = {
+  command: ({ command, completes }, wording) => `${nameCommand(command, wording)} ${COMMAND_STATES[completes]}.`,
+  commandLost: ({ command }, wording) => `${nameCommand(command, wording)} is lost, and will time out.`,
+  waits: ({ command }, wording) => `${nameCommand(command, wording)} had to wait.`,
+  breach: ({ breach }) => `Safety was violated at this point: ${uncapitalized(describeBreach(breach)[0])}`,
+  lostWrite: ({ write: { key, value, count } }) => {
+    const write = value === undefined ? `the deletion of ${key}` : `${key} = ${value}`;
+    return count === 1 ? `A committed write was lost: ${write}.` : `${count} committed writes were lost, the last ${write}.`;
+  },
+  dropped: ({ message, from, members, others }) =>
+    `Dropped: ${message || 'a message'} from ${from} to ${list(members)}${others === 0 ? '' : `, and ${plural(others, 'other message')}`}.`,
+  campaigns: ({ candidates }) => `${listWithVerb(candidates, 'asks', 'ask')} to be elected.`,
+  splitVote: ({ term }, { tense }) =>
+    tense(`The votes are split: no one wins term ${term}.`, `The votes of term ${term} were split: no one won.`),
+  notElected: ({ candidate, cause }) => `${candidate} was not elected${cause ? `: ${CAMPAIGN_FAILURES[cause]}` : ''}.`,
+  campaignFailed: ({ members, term }) => `${list(members)} did not win the election for term ${term}.`,
+  campaigned: ({ members, term }) => `${list(members)} started an election, for term ${term}.`,
+  elected: ({ leader, term }, { tense }) => `${leader} ${tense('is the new leader,', 'was elected')} in term ${term}.`,
+  handedOver: ({ from, leader }) => `${from} handed over to ${leader}, so no timer had to run out.`,
+  steppedDown: ({ member, cause }, { isSimple }) =>
+    `${member} ${isSimple ? 'stopped leading' : 'stepped down'}: ${STEP_DOWN_CAUSES[cause]}.`,
+  majorityLost: (shortage, { isPast, isSimple }) => noMajority(shortage, isPast, isSimple, shortage.isStill),
+  oldLog: ({ members }) =>
+    `${list(members)} lost the election: ${members.length === 1 ? 'its log was' : 'their logs were'} too old.`,
+  majorityBack: ({ only }, { tense }) =>
+    only
+      ? `${tense(listWithVerb(only, 'reaches', 'reach'), `${list(only)} reached`)} a majority again.`
+      : tense('There is a majority again.', 'The majority came back.'),
+  membership: ({ added, learners, removed, unplaced = 0, needed, voters }) => {
+    const nameless =
+      Math.abs(unplaced) === 1 ? 'a member without a machine was' : `${Math.abs(unplaced)} members without a machine were`;
+    const parts = [
+      added.length > 0 && listWithVerb(added, 'became a voting member', 'became voting members'),
+      learners.length > 0 && listWithVerb(learners, 'became a learner', 'became learners'),
+      removed.length > 0 && listWithVerb(removed, 'was removed', 'were removed'),
+      unplaced !== 0 && `${nameless} ${unplaced > 0 ? 'added' : 'removed'}`,
+    ];
+    return `${capitalized(parts.filter(Boolean).join(', and '))}, which made the majority ${needed} of ${voters}.`;
+  },
+  follows: ({ members, leader, arrival, isLearner }, { tense }) => {
+    const arrived = arrival === 'joined' ? `${list(members)} joined` : tense(`${are(members)} back`, `${list(members)} came back`);
+    return `${arrived}, as ${members.length === 1 ? 'a follower' : 'followers'} of ${leader}${isLearner ? ' without a vote' : ''}.`;
+  },
+  followsOtherLeader: ({ members, leader }) => `${list(members)} began to follow ${leader}.`,
+  caughtUp: ({ members, entries }) => `${list(members)} caught up: ${plural(entries, 'entry', 'entries')}.`,
+  caughtUpBySnapshot: ({ members }, { isSimple }) =>
+    `${list(members)} caught up, by ${isSimple ? 'a copy of the whole store' : 'a snapshot'}.`,
+  learnedCommit: ({ members, committedIndex }) => `${list(members)} learned that entry ${committedIndex} is committed.`,
+  starting: ({ members }, { tense }) =>
+    tense(`${listWithVerb(members, 'is running, and knows', 'are running, and know')} no leader yet.`, `${list(members)} started.`),
+  storedOn: ({ write, count, members, unplaced = 0 }, wording) =>
+    `${whose(wording)} ${nameWrite(write)} was stored on ${count} of ${count + members.length + unplaced}, without ${list(members)}.`,
+  writeLost: ({ write, isHeld }, wording) =>
+    `${whose(wording)} ${isHeld ? `${nameWrite(write)} can never be committed` : `uncommitted ${nameWrite(write)} was lost`}.`,
+  writesLost: (writes) => severalWrites(writes, writes.isHeld ? 'writes can never be committed' : 'uncommitted writes were lost'),
+  tookEffect: ({ write }, wording) => `${whose(wording)} ${nameWrite(write)} was committed after all.`,
+  watchEvents: ({ clients, count, isLate }, { client }) => {
+    const subject = clients.length > 1 ? `${counted(clients.length)} watches` : `${client(clients[0] ?? 0, 'start')}’s watch`;
+    if (isLate) return `${subject} got ${plural(count, 'late event')}.`;
+    return `${subject} got ${count === 1 ? 'the change' : `${count} events`}.`;
+  },
+  watchReplayed: ({ clients, count, older }, { client }) =>
+    `${client(clients[0] ?? 0, 'start')}’s watch got ${plural(count, 'event')}${older < count ? `, ${older} of them` : ''} from before it began.`,
+  watchMissed: (watch, { client }) => `${client(watch.client, 'start')}’s watch fell behind.`,
+  watchBehind: (watch, { client, place }) => `${client(watch.client, place)}’s watch is ${plural(watch.count, 'event')} behind.`,
+  watchBroken: (watch, { client }) =>
+    `${client(watch.client, 'start')}’s watch noticed that its connection to ${watch.member} had broken.`,
+  watchResumed: (watch, { client }) =>
+    `${client(watch.client, 'start')}’s watch resumed at ${watch.member}, from revision ${watch.revision}.`,
+  watchCanceled: (watch, { client }) => `${client(watch.client, 'start')}’s watch was cancelled: ${watch.member} had no leader.`,
+  leasesRestarted: ({ count, seconds }) => {
+    const left = seconds === undefined ? '' : `, from ${durationText(seconds * 1_000_000)}`;
+    return `${count === 1 ? 'The lease' : `${counted(count)} leases`} started again${left}.`;
+  },
+  newCluster: ({ member, lost }) =>
+    `${member} forced a new cluster, which ${lost === 0 ? 'kept every committed entry' : `lost ${plural(lost, 'committed entry', 'committed entries')}`}.`,
+  exited: ({ members }) => `${list(members)} exited with an error.`,
+  failedStart: ({ members, cause }) => FAILED_STARTS[cause]({ name: list(members) }),
+  exitedRemoved: ({ members }) =>
+    `${list(members)} learned that ${members.length === 1 ? 'it' : 'they'} had been removed, and exited.`,
+  missedHeartbeats: ({ members, leader }) => `${list(members)} got no heartbeat from ${leader} in time, and asked to be elected.`,
+  leaseExpired: ({ count, fastClock, changes }) =>
+    `${count === 1 ? 'A lease' : `${counted(count)} leases`} expired${fastClock ? ` by ${fastClock}’s fast clock` : ''}, which ${describeChanges(changes)}.`,
+  autoCompacted: ({ revision }) => `Automatic compaction discarded the revisions before ${revision}.`,
+  replaces: ({ members }) => `The leader overwrote entries of ${list(members)}.`,
+  writeDiscarded: ({ write, members }, wording) =>
+    `${whose(wording)} uncommitted ${nameWrite(write)} was discarded on ${list(members)}.`,
+  writesDiscarded: (writes) => severalWrites(writes, `uncommitted writes were discarded on ${list(writes.members)}`),
+  conflicts: ({ members }) => `Entries of ${list(members)} conflict with the leader’s.`,
+  fallsBehind: ({ members }, { tense }) => tense(`${are(members)} behind.`, `${list(members)} fell behind.`),
+  transfer: ({ to }) => `The leader began to hand over to ${to}.`,
+  transferFailed: ({ from, to, isTimedOut }) =>
+    isTimedOut ? `${from} gave up handing over to ${to}.` : `${from}’s handover to ${to} did not complete.`,
+  alarm: ({ alarm }) => (alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.'),
+  alarmRaised: ({ alarm }) => `The ${alarm} alarm was raised.`,
+  alarmCleared: () => 'The alarm was cleared.',
+  joint: (_, { tense }) =>
+    tense('The members are changing, so two majorities decide.', 'A change of members began that needs two majorities.'),
+  stopped: ({ members }, { tense }) => tense(`${are(members)} down.`, `${list(members)} went down.`),
+  paused: ({ members }, { tense }) => `${tense(are(members), listWithVerb(members, 'was', 'were'))} paused.`,
+  blocked: ({ members }, { tense }) =>
+    `${tense(are(members), listWithVerb(members, 'was', 'were'))} blocked by ${members.length === 1 ? 'its disk' : 'their disks'}.`,
+  disk: ({ member, isStalled, delaysWrites }) =>
+    `${member}’s disk is ${isStalled ? 'stalled' : 'slow'}${delaysWrites ? ', so every write now waits for a slow disk' : ''}.`,
+  shuttingDown: ({ members }, { tense }) => tense(`${are(members)} shutting down.`, `${list(members)} began to shut down.`),
+  threw: ({ members }) => `${list(members)} threw an error.`,
+  cutOff: ({ members, lost, wasApart }, { tense }) =>
+    `${list(members)} ${tense('cannot', wasApart ? 'could not' : 'could no longer')} ${LOST_CONTACTS[lost]}.`,
+};
+
+export const headline = {
+  leaderStatus,
+  activities,
+  why,
+  refused,
+  /** Makes a sentence of a toast's text. */
+  sentence: (text: string) => `${text}.`,
+  took: (time: number) => `It took ${seconds(time)}.`,
+  /** Introduces what a client cannot know. */
+  weSee: (fact: string) => `We can see: ${fact}`,
+};

@@ -1,6 +1,6 @@
 /** The messages about members whose peer URL matches no machine, in Chinese. */
 
-import type { HeadlineActivity } from '../en/headline.ts';
+import type { HeadlineActivity } from '../en/activitySentences.ts';
 import type { unplacedMembers as english } from '../en/unplacedMembers.ts';
 import { list } from './headlineReasons.ts';
 
