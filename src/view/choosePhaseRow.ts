@@ -54,29 +54,29 @@ function openElection(frame: Frame, elections: readonly ElectionOperation[]): El
   return open.findLast(({ phase }) => phase === 'leader') ?? open.find(({ member }) => member === leading) ?? open[0];
 }
 
-/** The headline speaks of these while logs are repaired, and afterwards. */
-const OF_REPAIRS: readonly ClusterActivity['type'][] = [
-  'caughtUp',
-  'conflicts',
-  'elected',
-  'fallsBehind',
-  'fault',
-  'follows',
-  'lostWrite',
-  'majorityBack',
-  'membership',
-  'network',
-  'replaces',
-  'starting',
-  'steppedDown',
-  'stopped',
-  'writeDiscarded',
-  'writeLost',
-];
+/** The headline speaks of these during and after a repair. A line that comes `before` stays until the follower's log changes. */
+export const REPAIR_LINES: Readonly<Partial<Record<ClusterActivity['type'], 'before' | 'anyTime'>>> = {
+  conflicts: 'before',
+  fallsBehind: 'before',
+  fault: 'before',
+  follows: 'before',
+  writeLost: 'before',
+  caughtUp: 'anyTime',
+  elected: 'anyTime',
+  lostWrite: 'anyTime',
+  majorityBack: 'anyTime',
+  membership: 'anyTime',
+  network: 'anyTime',
+  replaces: 'anyTime',
+  starting: 'anyTime',
+  steppedDown: 'anyTime',
+  stopped: 'anyTime',
+  writeDiscarded: 'anyTime',
+};
 
 /** A repair stays after its end, until the user acts, another election is won, or a later repair begins. */
 function statedRepair(frame: Frame, { activity }: Explanation): RepairOperation | undefined {
-  if (hasBusyClients(frame) || (activity !== undefined && !OF_REPAIRS.includes(activity.type))) return undefined;
+  if (hasBusyClients(frame) || (activity !== undefined && !(activity.type in REPAIR_LINES))) return undefined;
   const since = Math.max(lastActionAt(frame), ...frame.operations.map(({ starts }) => starts.leader ?? 0));
   const repairs = currentRepairs(frame).flatMap(({ repair, status }) => {
     const isRecent = Math.max(repair.begunAt, ...Object.values(repair.starts)) >= since;

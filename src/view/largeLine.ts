@@ -1,8 +1,8 @@
 /** Identifies the headline's large line and how soon it may be replaced, so that playback can leave time to read it. */
 
 import { clamp } from '../base/index.ts';
-import { phaseRowOf } from './choosePhaseRow.ts';
-import { type ClusterActivity, type Explanation, explain } from './explainHeadline.ts';
+import { phaseRowOf, REPAIR_LINES } from './choosePhaseRow.ts';
+import { type Explanation, explain } from './explainHeadline.ts';
 import { leadersAmong } from './facts/leader.ts';
 import { activeFaultsOf } from './fold/faults/table.ts';
 import { isPlainHeartbeat } from './fold/flights.ts';
@@ -24,8 +24,6 @@ export interface HeadlineReader {
 const READING_MS = { perWord: 200, min: 1_500, max: 3_000 };
 /** The clock rests for this long at a decision of the row of phases. The marks of a repair take longer to read than a tally. */
 const REST_MS = { request: 500, election: 500, repair: 1_500 };
-/** During a repair, these lines stay until the follower's log changes. */
-const BEFORE_REPAIRS: readonly ClusterActivity['type'][] = ['conflicts', 'fallsBehind', 'fault', 'follows', 'writeLost'];
 /** Two Chinese characters count as a word. */
 const WORD = /\p{Script=Han}{1,2}|[^\s\p{Script=Han}，。：；、（）]+/gu;
 
@@ -77,6 +75,6 @@ const statementOf = memoize((frame: Frame, { exampleCalls, wording }: HeadlineRe
     decidedAt: row?.decidedAt,
     restMs: row === undefined ? 0 : REST_MS[row.type],
     isRoutine,
-    outlastsHeartbeats: isSearching && activity !== undefined && BEFORE_REPAIRS.includes(activity.type),
+    outlastsHeartbeats: isSearching && activity !== undefined && REPAIR_LINES[activity.type] === 'before',
   };
 });
