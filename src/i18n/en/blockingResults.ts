@@ -1,9 +1,10 @@
 /**
  * The results of `lock`, `elect` and `watch`. An election's winner is never called the leader, which is Raft's word on this page.
  */
-import type { CommandResult, LockDeparture, LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
+import type { CommandResult, LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
 import type { ClientName, NamePlace, Names } from './clientName.ts';
 import { plural } from './lists.ts';
+import { lockWording } from './lockWording.ts';
 
 export type BlockingResult = Extract<CommandResult, { type: 'lock' | 'observer' | 'watching' | 'watchBehind' | 'watchCompacted' }>;
 type Wording = readonly [short: string, statement: string, detail?: string];
@@ -12,6 +13,33 @@ const LOSSES = { expired: 'lease expired', revoked: 'lease was revoked', deleted
 const NOT_RAFT = 'This does not choose Raft’s leader; see move-leader.';
 
 const election = (name: string) => `application election “${name}”`;
+
+const WORDS_BY_KIND = {
+  lock: {
+    target: (name: string) => `lock ${name}`,
+    holds: 'holds',
+    got: 'got',
+    holding: 'holds the lock',
+    gotIt: 'got the lock',
+    released: 'released',
+    releasedFrom: 'released',
+    releasedIt: 'released it',
+    lost: 'lost',
+    lostPlace: 'lost its place in line for',
+  },
+  election: {
+    target: election,
+    holds: 'has won',
+    got: 'won',
+    holding: 'elected',
+    gotIt: 'won',
+    released: 'resigned',
+    releasedFrom: 'resigned from',
+    releasedIt: 'resigned',
+    lost: 'is out of',
+    lostPlace: 'is out of',
+  },
+};
 
 export function describeBlocking(result: BlockingResult, names: Names): Wording {
   const subject = names.client(result.client, 'start');
@@ -67,60 +95,38 @@ function describeKeys(keys: RequestedRange): string {
 }
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): Wording {
-  const isLock = status.kind === 'lock';
+  const words = WORDS_BY_KIND[status.kind];
   const subject = client(status.client, 'start');
-  const target = isLock ? `lock ${status.name}` : election(status.name);
-  const verb = isLock ? { past: 'got', present: 'holds' } : { past: 'won', present: 'has won' };
-  const holds = isPast ? verb.past : verb.present;
-  switch (status.state) {
-    case 'waiting': {
-      const holder = ownerName(status.holder, client, 'within');
-      const place = status.position > 1 ? `It is waiter ${status.position}.` : '';
-      return [
-        `waits for ${holder}`,
-        isPast ? `${subject} queued behind ${holder} for ${target}.` : `${subject} waits: ${holder} ${holds} ${target}.`,
-        place,
-      ];
-    }
-    case 'holding': {
-      const { previous, waiters, isUnaware } = status;
-      const [first, second] = waiters;
-      const queue = first && (second ? `${waiters.length} others wait.` : `${ownerName(first, client, 'start')} waits.`);
-      const holding = isLock ? 'holds the lock' : 'elected';
-      return [
-        isUnaware ? 'not told yet' : holding,
-        `${subject} ${holds} ${target}${isUnaware ? ', but does not know yet' : ''}.`,
-        previous === undefined ? (queue ?? '') : describeHandOver(previous, isLock, client),
-      ];
-    }
-    case 'left': {
-      const { departure, successor, wasHolder } = status;
-      const { cause, index, isUnaware } = departure;
-      const next = successor ? `${ownerName(successor, client, 'start')} ${isLock ? 'got the lock' : 'won'} next.` : '';
-      if (cause === 'released') {
-        if (!wasHolder) return ['gave up', `${subject} stopped waiting for ${target}.`];
-        return isLock
-          ? ['released', `${subject} released ${target}.`, next]
-          : ['resigned', `${subject} resigned from ${target}.`, next];
-      }
-      const lost = !isLock ? 'is out of' : wasHolder ? 'lost' : 'lost its place in line for';
-      const holderLoss = isUnaware ? 'lost it, unaware' : 'lost it';
-      return [
-        wasHolder ? holderLoss : 'lost its place',
-        `${subject} ${lost} ${target}${isUnaware ? ', unaware' : ''}.`,
-        `Its ${LOSSES[cause]} (entry ${index}). ${next}`.trim(),
-      ];
-    }
-  }
-}
-
-function describeHandOver(previous: LockDeparture, isLock: boolean, client: ClientName): string {
-  const { cause, index, revision, isUnaware } = previous;
-  const name = ownerName(previous, client, 'start');
-  if (cause === 'released')
-    return `${name} ${isLock ? 'released it' : 'resigned'}${revision === undefined ? '' : ` at revision ${revision}`}.`;
-  if (previous.client === 0) return `${name} was deleted (entry ${index}).`;
-  return `${name}’s ${LOSSES[cause]} (entry ${index})${isUnaware ? `, and ${client(previous.client, 'within')} does not know` : ''}.`;
+  const target = words.target(status.name);
+  const name = (owner: LockOwner, place: NamePlace = 'start') => ownerName(owner, client, place);
+  return lockWording(status, {
+    waiting(owner) {
+      const holder = name(owner, 'within');
+      const statement = isPast ? `queued behind ${holder} for` : `waits: ${holder} ${words.holds}`;
+      return [`waits for ${holder}`, `${subject} ${statement} ${target}.`];
+    },
+    holding(isUnaware) {
+      const holds = `${subject} ${isPast ? words.got : words.holds} ${target}`;
+      return isUnaware ? ['not told yet', `${holds}, but does not know yet.`] : [words.holding, `${holds}.`];
+    },
+    gaveUp: ['gave up', `${subject} stopped waiting for ${target}.`],
+    released: [words.released, `${subject} ${words.releasedFrom} ${target}.`],
+    lost(wasHolder, isUnaware) {
+      const unaware = isUnaware ? ', unaware' : '';
+      if (wasHolder) return [`lost it${unaware}`, `${subject} ${words.lost} ${target}${unaware}.`];
+      return ['lost its place', `${subject} ${words.lostPlace} ${target}${unaware}.`];
+    },
+    position: (position) => `It is waiter ${position}.`,
+    waiter: (waiter) => `${name(waiter)} waits.`,
+    waiters: (count) => `${count} others wait.`,
+    previousReleased: (owner) =>
+      `${name(owner)} ${words.releasedIt}${owner.revision === undefined ? '' : ` at revision ${owner.revision}`}.`,
+    previousDeleted: (owner) => `${name(owner)} was deleted (entry ${owner.index}).`,
+    previousLost: (owner, cause) =>
+      `${name(owner)}’s ${LOSSES[cause]} (entry ${owner.index})${owner.isUnaware ? `, and ${name(owner, 'within')} does not know` : ''}.`,
+    loss: (cause, index, successor) => `Its ${LOSSES[cause]} (entry ${index}). ${successor}`.trim(),
+    successor: (successor) => `${name(successor)} ${words.gotIt} next.`,
+  });
 }
 
 function ownerName(owner: LockOwner, client: ClientName, place: NamePlace): string {

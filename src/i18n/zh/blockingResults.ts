@@ -1,7 +1,8 @@
 /** Chinese results of `lock`, `elect` and `watch`. A client may be named 你, so no sentence calls it 它. */
-import type { LockDeparture, LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
+import type { LockOwner, LockStatus, RequestedRange } from '../../view/index.ts';
 import type { BlockingResult } from '../en/blockingResults.ts';
 import type { ClientName, Names } from '../en/clientName.ts';
+import { lockWording } from '../en/lockWording.ts';
 import type { ResultWording } from '../en/results.ts';
 import { spaced } from './clientName.ts';
 
@@ -9,6 +10,18 @@ const LOSSES = { expired: '的租约已过期', revoked: '的租约被撤销', d
 const NOT_RAFT = '这与 Raft 的 Leader 无关，转移 Leader 请用 move-leader。';
 
 const election = (name: string) => `业务选主“${name}”`;
+
+const WORDS_BY_KIND = {
+  lock: {
+    target: (name: string) => `锁 ${name}`,
+    holding: '持有锁',
+    got: '获得锁',
+    released: '已释放',
+    release: '释放锁',
+    role: '',
+  },
+  election: { target: election, holding: '已当选', got: '当选', released: '已退出', release: '退出', role: '的当选身份' },
+};
 
 export function describeBlocking(result: BlockingResult, names: Names): ResultWording {
   const subject = names.client(result.client);
@@ -58,58 +71,36 @@ function describeKeys(keys: RequestedRange): string {
 }
 
 export function describeLock(status: LockStatus, client: ClientName, isPast = false): ResultWording {
-  const isLock = status.kind === 'lock';
+  const words = WORDS_BY_KIND[status.kind];
   const subject = client(status.client);
-  const target = isLock ? `锁 ${status.name}` : election(status.name);
-  const holds = isLock ? `${isPast ? '获得了' : '持有'}${target}` : `已在${target}中当选`;
-  switch (status.state) {
-    case 'waiting': {
-      const holder = ownerName(status.holder, client);
-      const place = status.position > 1 ? spaced`${subject}排在等待队列的第 ${status.position} 位。` : '';
-      return [
-        spaced`等待${holder}`,
-        isPast ? spaced`${subject}排在${holder}之后，等待${target}。` : spaced`${holder}${holds}，${subject}正在等待。`,
-        place,
-      ];
-    }
-    case 'holding': {
-      const { previous, waiters, isUnaware } = status;
-      const [first, second] = waiters;
-      const queue = first && (second ? `另有 ${waiters.length} 个客户端在等待。` : spaced`${ownerName(first, client)}在等待。`);
-      const holding = isLock ? '持有锁' : '已当选';
-      return [
-        isUnaware ? '尚未收到通知' : holding,
-        spaced`${subject}${holds}${isUnaware ? '，但尚未收到通知' : ''}。`,
-        previous === undefined ? (queue ?? '') : describeHandOver(previous, isLock, client),
-      ];
-    }
-    case 'left': {
-      const { departure, successor, wasHolder } = status;
-      const { cause, index, isUnaware } = departure;
-      const next = successor ? spaced`${ownerName(successor, client)}随即${isLock ? '获得锁' : '当选'}。` : '';
-      if (cause === 'released') {
-        if (!wasHolder) return ['已放弃', spaced`${subject}已放弃等待${target}。`];
-        const released = isLock ? '已释放' : '已退出';
-        return [released, spaced`${subject}${released}${target}。`, next];
-      }
-      const role = !wasHolder ? '的排队位置' : isLock ? '' : '的当选身份';
-      const holderLoss = isUnaware ? '已失效，尚不知情' : '已失效';
-      return [
-        wasHolder ? holderLoss : '失去排队位置',
-        spaced`${subject}已失去${target}${role}${isUnaware ? '，自己却还不知道' : ''}。`,
-        spaced`${subject}${LOSSES[cause]}（条目 ${index}）。${next}`,
-      ];
-    }
-  }
-}
-
-function describeHandOver(previous: LockDeparture, isLock: boolean, client: ClientName): string {
-  const { cause, index, revision, isUnaware } = previous;
-  const name = ownerName(previous, client);
-  if (cause === 'released')
-    return spaced`${name}已${revision === undefined ? '' : `在 revision ${revision}`}${isLock ? '释放锁' : '退出'}。`;
-  if (previous.client === 0) return spaced`${name}被删除（条目 ${index}）。`;
-  return spaced`${name}${LOSSES[cause]}（条目 ${index}）${isUnaware ? '，自己却还不知道' : ''}。`;
+  const target = words.target(status.name);
+  const holds = status.kind === 'lock' ? `${isPast ? '获得了' : '持有'}${target}` : `已在${target}中当选`;
+  const name = (owner: LockOwner) => ownerName(owner, client);
+  const unaware = (isUnaware: boolean) => (isUnaware ? '，自己却还不知道' : '');
+  return lockWording(status, {
+    waiting: (holder) => [
+      spaced`等待${name(holder)}`,
+      isPast ? spaced`${subject}排在${name(holder)}之后，等待${target}。` : spaced`${name(holder)}${holds}，${subject}正在等待。`,
+    ],
+    holding: (isUnaware) =>
+      isUnaware ? ['尚未收到通知', spaced`${subject}${holds}，但尚未收到通知。`] : [words.holding, spaced`${subject}${holds}。`],
+    gaveUp: ['已放弃', spaced`${subject}已放弃等待${target}。`],
+    released: [words.released, spaced`${subject}${words.released}${target}。`],
+    lost(wasHolder, isUnaware) {
+      const statement = spaced`${subject}已失去${target}${wasHolder ? words.role : '的排队位置'}${unaware(isUnaware)}。`;
+      if (!wasHolder) return ['失去排队位置', statement];
+      return [isUnaware ? '已失效，尚不知情' : '已失效', statement];
+    },
+    position: (position) => spaced`${subject}排在等待队列的第 ${position} 位。`,
+    waiter: (waiter) => spaced`${name(waiter)}在等待。`,
+    waiters: (count) => `另有 ${count} 个客户端在等待。`,
+    previousReleased: (owner) =>
+      spaced`${name(owner)}已${owner.revision === undefined ? '' : `在 revision ${owner.revision}`}${words.release}。`,
+    previousDeleted: (owner) => spaced`${name(owner)}被删除（条目 ${owner.index}）。`,
+    previousLost: (owner, cause) => spaced`${name(owner)}${LOSSES[cause]}（条目 ${owner.index}）${unaware(owner.isUnaware)}。`,
+    loss: (cause, index, successor) => spaced`${subject}${LOSSES[cause]}（条目 ${index}）。${successor}`,
+    successor: (successor) => spaced`${name(successor)}随即${words.got}。`,
+  });
 }
 
 function ownerName(owner: LockOwner, client: ClientName): string {
