@@ -9,7 +9,7 @@ import { isLeaseExpiry } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { shortKey } from '../frame/keyChanges.ts';
 import type { LogTables } from '../frame/logTypes.ts';
-import { isMissedBy } from './entryEffects.ts';
+import { isMissedBy, tookEffectBefore } from './entryEffects.ts';
 
 /** A lease that was granted and has ended again makes no list stale. */
 export function missedLeaseChange(frame: Frame, call: EndedCall): MissedLeaseChange | undefined {
@@ -27,6 +27,14 @@ function changeOf({ callIndex }: Frame, entry: EntryRecord): MissedLeaseChange['
   if (isLeaseExpiry(entry)) return 'expired';
   const type = callIndex.byCall.get(entry.call)?.result.type;
   return type === 'leaseGranted' ? 'granted' : type === 'leaseRevoked' ? 'revoked' : undefined;
+}
+
+/** How a lease had ended before a call that did not find it. Undefined if it never existed. */
+export function endOfLease(frame: Frame, lease: string, call: EndedCall): 'expired' | 'revoked' | undefined {
+  const earlier = (frame.callIndex.leaseEntries.get(lease) ?? []).filter((each) => tookEffectBefore(frame, each, call));
+  const grant = earlier.findLastIndex(({ value }) => value === 'leaseGrant');
+  const end = grant < 0 ? earlier.find(isLeaseExpiry) : earlier[grant + 1];
+  return end && (isLeaseExpiry(end) ? 'expired' : 'revoked');
 }
 
 /** The latest term whose first entry is applied. That is when its leader restarts every lease's timer. */

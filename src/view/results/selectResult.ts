@@ -9,14 +9,15 @@ import { fateOf } from '../facts/fate.ts';
 import { endCall } from '../fold/endedCall.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import { isAlarm, isLeaseExpiry } from '../frame/entryTexts.ts';
+import { isAlarm } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
+import type { LogTables } from '../frame/logTypes.ts';
 import { tablesOfCall } from '../frame/tablesAt.ts';
 import { blockingResultOf, contenderResults } from './blockingResults.ts';
 import { divergentTxns, entryOf, isMissedBy, isOverwritten, tookEffectBefore } from './entryEffects.ts';
 import { falseCompareOf } from './falseCompare.ts';
-import { attachedKey, detachedKey, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
+import { attachedKey, detachedKey, endOfLease, missedLeaseChange, restartingTerm } from './leaseFacts.ts';
 import { missedChange, timeOf } from './staleness.ts';
 import { changedMember, wholeResultOf } from './typedCommands.ts';
 
@@ -79,7 +80,9 @@ function commandResultOf(frame: Frame, call: EndedCall): CommandResult | undefin
 
 function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
   const txns = divergentTxns(frame, call);
-  const result = withLogFacts(frame, call, txns.length > 0);
+  const evidence = evidenceOf(frame, call, txns.length > 0);
+  const logged = withLogFacts(call.result, evidence);
+  const result = evidence.isOneHistory ? withHistoryFacts(logged, evidence) : logged;
   if (result.type === 'failed' && txns.includes(call)) return { ...result, effect: 'diverged' };
   const own = txns.find((txn) => txn.result.member === result.member)?.result;
   const member = frame.members[result.member - 1];
@@ -89,80 +92,111 @@ function withClusterFacts(frame: Frame, call: EndedCall): CommandResult {
   return divergedAt !== undefined && ['put', 'get', 'delete', 'txn'].includes(result.type) ? { ...result, divergedAt } : result;
 }
 
+/** The log's record of a call, and how far a result may rely on it. */
+interface CallEvidence {
+  readonly frame: Frame;
+  readonly call: EndedCall;
+  /** The tables of the member that answered. */
+  readonly tables: LogTables;
+  readonly entry: CommandResult['entry'];
+  /** The member's store has the same history as the cluster's, so its revisions can be compared with the committed ones. */
+  readonly isOneHistory: boolean;
+  /** The index of the call's entry, if the tables certainly describe that entry there. */
+  readonly ownIndex: number | undefined;
+}
+
 /** @param hasDiverged the members' stores differ, so the tables' revisions and versions may not be those of the call's member */
-function withLogFacts(frame: Frame, call: EndedCall, hasDiverged: boolean): CommandResult {
-  const { callIndex } = frame;
-  const { result, generation } = call;
-  const tables = tablesOfCall(callIndex, call);
-  const appliedAt = (index: number | undefined) => timeOf(callIndex.log.appliedAt, generation, index);
-  const isOneHistory = !hasDiverged && !isOverwritten(frame, call);
-  const stale = () => (isOneHistory ? missedChange(callIndex, call, Math.max(frame.time, result.at)) : undefined);
+function evidenceOf(frame: Frame, call: EndedCall, hasDiverged: boolean): CallEvidence {
+  const tables = tablesOfCall(frame.callIndex, call);
   const logged = entryOf(frame, call);
   const entry = logged && { term: logged.term, index: logged.index };
-  // A write without a response takes effect later, perhaps not on its own member.
-  const written = entry && (result.type === 'failed' ? frame : tables).revisionAt.get(entry.index);
+  const { revision } = call.result;
   // With an unsafe switch, members can apply different entries at one index, and the call's entry may not be its member's.
-  const isKnown =
-    entry !== undefined && (written ?? result.revision) === result.revision && !hasRival(frame, entry) && !hasDiverged;
-  const detached = () => (isKnown && isOneHistory ? detachedKey(tables, entry.index) : undefined);
-  const changes = () => (isKnown ? keyChanges(tables, entry.index) : undefined);
+  const isOwn = entry && (tables.revisionAt.get(entry.index) ?? revision) === revision && !hasRival(frame, entry) && !hasDiverged;
+  const isOneHistory = !hasDiverged && !isOverwritten(frame, call);
+  return { frame, call, tables, entry, isOneHistory, ownIndex: isOwn ? entry.index : undefined };
+}
+
+/** Adds what the call's own entry and the entries before it show. */
+function withLogFacts(result: CommandResult, evidence: CallEvidence): CommandResult {
+  const { frame, call, tables, entry, ownIndex } = evidence;
+  const changes = () => (ownIndex === undefined ? undefined : keyChanges(tables, ownIndex));
   switch (result.type) {
     case 'put':
       // A put that was answered before its commit may report a revision that its entry did not create.
-      if (!isKnown || written === undefined) return result;
-      return { ...result, entry, version: tables.changesAt.get(entry.index)?.[0]?.version, detached: detached() };
+      if (ownIndex === undefined || !tables.revisionAt.has(ownIndex)) return result;
+      return { ...result, entry, version: tables.changesAt.get(ownIndex)?.[0]?.version };
     case 'get':
-      return { ...result, stale: stale(), missedCompaction: isOneHistory ? missedCompaction(frame, call) : undefined };
-    case 'txn': {
-      const hasEveryChange = isOneHistory && generation === 0 && frame.initialStore.index === 0 && frame.unsafe.length === 0;
-      const falseCompare = call.failedTxn && falseCompareOf(call.failedTxn, hasEveryChange ? tables : undefined);
-      return { ...result, entry, changes: changes(), detached: detached(), stale: stale(), falseCompare };
-    }
     case 'leaseList':
-      return { ...result, stale: isOneHistory ? missedLeaseChange(frame, call) : undefined };
     case 'leaseRenewed':
-      return { ...result, key: isOneHistory ? attachedKey(frame, tables, result.lease, call.applied) : undefined };
+      return result;
+    case 'txn':
+      return { ...result, entry, changes: changes(), falseCompare: falseCompareIn(evidence) };
     case 'leaseRemaining':
       return { ...result, restartedIn: restartingTerm(frame, result.lease, call) };
     case 'leaseRevoked':
       return { ...result, entry, changes: changes() };
-    case 'leaseMissing': {
-      const earlier = (callIndex.leaseEntries.get(result.lease) ?? []).filter((each) => tookEffectBefore(frame, each, call));
-      const grant = earlier.findLastIndex(({ value }) => value === 'leaseGrant');
-      const end = grant < 0 ? earlier.find(isLeaseExpiry) : earlier[grant + 1];
-      return { ...result, entry, cause: end && (isLeaseExpiry(end) ? 'expired' : 'revoked') };
-    }
+    case 'leaseMissing':
+      return { ...result, entry, cause: endOfLease(frame, result.lease, call) };
     case 'compacted': {
       if (entry === undefined) return result;
-      const compactedTo = highestCompaction(frame, call, callIndex.compactions);
+      const compactedTo = highestCompaction(frame, call, frame.callIndex.compactions);
       return { ...result, entry, compactedTo: compactedTo >= Math.max(1, result.revision) ? compactedTo : undefined };
     }
-    case 'futureRevision':
-      return { ...result, entry, isBehind: entry === undefined && appliedAt(tables.revisions.get(result.revision)) <= result.at };
+    case 'futureRevision': {
+      const createdAt = timeOf(frame.callIndex.log.appliedAt, call.generation, tables.revisions.get(result.revision));
+      return { ...result, entry, isBehind: entry === undefined && createdAt <= result.at };
+    }
     case 'members':
       return { ...result, entry, ...changedMember(frame, result) };
-    case 'leaderMoved':
-      return {
-        ...result,
-        leader: callIndex.log.terms.findLast((term) => term.generation === generation && term.at <= result.at)?.leader,
-      };
-    case 'failed': {
-      if (logged !== undefined && isAlarm(logged)) return { ...result, effect: 'none' };
-      const fate = logged && result.effect === 'unknown' ? fateOf(frame, logged) : 'open';
-      if (fate === 'doomed') return { ...result, effect: 'lost' };
-      if (fate === 'open' || appliedAt(entry?.index) > frame.time) return result;
-      const at = Math.max(result.at, appliedAt(entry?.index));
-      return {
-        ...result,
-        entry,
-        at,
-        revision: written ?? result.revision,
-        effect: written === undefined ? 'committed' : 'applied',
-      };
+    case 'leaderMoved': {
+      const term = frame.callIndex.log.terms.findLast(({ generation, at }) => generation === call.generation && at <= result.at);
+      return { ...result, leader: term?.leader };
     }
+    case 'failed':
+      return withEffect(result, evidence);
     default:
       return { ...result, entry };
   }
+}
+
+/** Adds what only a comparison with the cluster's history shows. It needs `isOneHistory`. */
+function withHistoryFacts(result: CommandResult, { frame, call, tables, ownIndex }: CallEvidence): CommandResult {
+  const stale = () => missedChange(frame.callIndex, call, Math.max(frame.time, result.at));
+  const detached = () => (ownIndex === undefined ? undefined : detachedKey(tables, ownIndex));
+  switch (result.type) {
+    case 'put':
+      return result.entry === undefined ? result : { ...result, detached: detached() };
+    case 'get':
+      return { ...result, stale: stale(), missedCompaction: missedCompaction(frame, call) };
+    case 'txn':
+      return { ...result, stale: stale(), detached: detached() };
+    case 'leaseList':
+      return { ...result, stale: missedLeaseChange(frame, call) };
+    case 'leaseRenewed':
+      return { ...result, key: attachedKey(frame, tables, result.lease, call.applied) };
+    default:
+      return result;
+  }
+}
+
+function falseCompareIn({ frame, call, tables, isOneHistory }: CallEvidence): string | undefined {
+  const hasEveryChange = isOneHistory && call.generation === 0 && frame.initialStore.index === 0 && frame.unsafe.length === 0;
+  return call.failedTxn && falseCompareOf(call.failedTxn, hasEveryChange ? tables : undefined);
+}
+
+/** Adds what has become of a failed write. Without a response it takes effect later, perhaps not on its own member. */
+function withEffect(result: CommandResult & { readonly type: 'failed' }, { frame, call, entry }: CallEvidence): CommandResult {
+  const logged = entryOf(frame, call);
+  if (logged === undefined) return result;
+  if (isAlarm(logged)) return { ...result, effect: 'none' };
+  const fate = result.effect === 'unknown' ? fateOf(frame, logged) : 'open';
+  if (fate === 'doomed') return { ...result, effect: 'lost' };
+  const appliedAt = timeOf(frame.callIndex.log.appliedAt, call.generation, logged.index);
+  if (fate === 'open' || appliedAt > frame.time) return result;
+  const written = frame.revisionAt.get(logged.index);
+  const effect = written === undefined ? 'committed' : 'applied';
+  return { ...result, entry, at: Math.max(result.at, appliedAt), revision: written ?? result.revision, effect };
 }
 
 /** The highest revision of those compactions that took effect before a call; 0 = none. */
