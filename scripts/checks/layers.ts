@@ -83,7 +83,7 @@ export const LAYERS: readonly Layer[] = [
   pure('engine/raft', 1, ['base'], []),
   pure('engine/kv', 1, ['base'], []),
   pure('figures', 1, ['base'], []),
-  pure('base', 0, [], ['@noble/hashes']),
+  pure('base', 0, [], ['@noble/hashes', '@exodus/bytes']),
   layer(
     'cli',
     undefined,

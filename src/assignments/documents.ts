@@ -1,5 +1,5 @@
 /** Reads and writes assignments and submissions as files and links. */
-import { type Bytes, fail, ok, type Result, readText, utf8Encode } from '../base/index.ts';
+import { type Bytes, decodeForSearch, fail, octetsOf, ok, type Result, readText, utf8Encode } from '../base/index.ts';
 import {
   decodeLink,
   encodeLink,
@@ -28,8 +28,8 @@ const LINK: LinkFormat = {
   model: primedDocumentModel,
 };
 
-/** The start of a JSON object, as text or as bytes in UTF-8 or UTF-16. */
-export const JSON_START = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{(?!\\rtf)/;
+/** The start of a JSON object. A NUL is let through, so that the file is then refused for its encoding. */
+export const JSON_START = /^[\s\0]*\{(?!\\rtf)/;
 
 /** Fails with the error that reading the file would give. */
 export function writeDocumentFile(content: Assignment | Submission): Result<Bytes, DocumentError> {
@@ -61,9 +61,8 @@ export interface Found {
 export function readDocuments(file: Bytes): readonly ReadDocument[] {
   if (file.length > MAX_FILE_BYTES) return [tooLong(file)];
   const text = readText(file);
-  if (!text.ok && JSON_START.test(file)) return [fail({ code: 'encoding', problem: text.error })];
-  // Links are ASCII, so they can also be found in a text of another code page.
-  const decoded = text.ok ? text.value : file.replace(/[\x80-\xff]/g, '\ufffd');
+  const decoded = text ?? decodeForSearch(octetsOf(file));
+  if (text === undefined && JSON_START.test(decoded)) return [fail({ code: 'encoding' })];
   return Array.from(documentsIn(decoded, documentLinkReader()), ({ read }) => read);
 }
 

@@ -1,5 +1,5 @@
 /** Gets a lesson's YAML out of a file or a pasted text. Line numbers are preserved. */
-import { bytesOfOctets, describeDecodeError, fail, type Result, readText, withLineFeeds } from '../base/index.ts';
+import { bytesOfOctets, fail, NOT_TEXT, ok, type Result, readText, withLineFeeds } from '../base/index.ts';
 
 /** In UTF-8. */
 export const MAX_SOURCE_BYTES = 1_000_000;
@@ -9,14 +9,13 @@ export function isTooLarge(text: string): boolean {
   return text.length > MAX_SOURCE_BYTES || new TextEncoder().encode(text).length > MAX_SOURCE_BYTES;
 }
 
-/** Decodes UTF-8 or UTF-16. The error is an English message. */
+/** The error is an English message. */
 export function decodeLessonFile(bytes: Uint8Array): Result<string, string> {
   // At worst, a byte of the text takes four in the file: a line feed as CRLF in UTF-16.
   if (bytes.length > 4 * MAX_SOURCE_BYTES) return fail(TOO_LARGE);
   const text = readText(bytesOfOctets(bytes));
-  if (!text.ok) return fail(`line ${text.error.line}: ${describeDecodeError(text.error)}`);
-  if (text.value.includes('\0')) return fail('it is not text in UTF-8 or UTF-16: save it as text in UTF-8');
-  return isTooLarge(text.value) ? fail(TOO_LARGE) : text;
+  if (text === undefined) return fail(NOT_TEXT);
+  return isTooLarge(text) ? fail(TOO_LARGE) : ok(text);
 }
 
 /** Normalizes line ends, and removes a BOM. If the lesson is in a Markdown code block, the lines before it become empty. */

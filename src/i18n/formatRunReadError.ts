@@ -12,14 +12,11 @@ export interface FormattedRunReadError {
 export function formatRunReadError(messages: Messages, refusal: RunReadError): FormattedRunReadError {
   const texts = messages.runReadErrors;
   switch (refusal.code) {
-    case 'encoding': {
-      const { encoding, line, byte } = refusal.problem;
-      return { why: texts.encoding(encoding), where: texts.byte(line, byte) };
-    }
     case 'syntax': {
       const { found, line, column } = refusal;
       return { why: formatUnexpected(texts, found), where: texts.column(line, column) };
     }
+    case 'encoding':
     case 'foreign':
     case 'damaged':
       return { why: texts[refusal.code], where: '' };

@@ -39,7 +39,7 @@ export function writeRunFile(run: SavedRun, schemaUrl?: (fileName: string) => st
 export function readRunFile(file: Bytes): Result<ReadRun, RunReadError> {
   if (file.length > MAX_FILE_BYTES) return fail({ code: 'long', unit: 'bytes', count: file.length, most: MAX_FILE_BYTES });
   const text = readText(file);
-  return text.ok ? readRunText(text.value) : fail({ code: 'encoding', problem: text.error });
+  return text === undefined ? fail({ code: 'encoding' }) : readRunText(text);
 }
 
 export function readRunText(text: string): Result<ReadRun, RunReadError> {

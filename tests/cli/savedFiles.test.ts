@@ -26,8 +26,6 @@ const ENCODINGS: readonly (readonly [string, (text: string) => Buffer])[] = [
   ['by Notepad: a mark and CRLF', (text) => Buffer.from(`\ufeff${crlf(text)}`)],
   ['by PowerShell: UTF-16LE and CRLF', (text) => utf16(`\ufeff${crlf(text)}`)],
   ['in UTF-16BE', (text) => utf16(`\ufeff${text}`).swap16()],
-  ['in UTF-16LE without a mark', (text) => utf16(text)],
-  ['in UTF-16BE without a mark', (text) => utf16(text).swap16()],
   ['with blank lines at its end', (text) => Buffer.from(`${text}\n\n  \n`)],
   ['without a line end at its end', (text) => Buffer.from(text.trimEnd())],
 ];
@@ -60,21 +58,27 @@ test('a paste from a file is the same in UTF-16', { tags: 'long' }, () => {
   expect(runCli('shell', [], input)).toMatchObject({ code: 0, stdout: 'OK\nnaïve\n数\n' });
 });
 
-test.each<[string, Buffer, string]>([
-  ['another code page', Buffer.from('{\r\n  "name": "naïve"\r\n}', 'latin1'), ':2: byte 17 is not UTF-8'],
-  ['a picture', Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), ':1: byte 1 is not UTF-8'],
-  ['UTF-16 that was cut', utf16('\ufeff{\n}').subarray(0, 7), ':2: byte 7 is not UTF-16'],
-  ['half a character', utf16('{\n"🙂"').subarray(0, 8), ':2: byte 7 is not UTF-16'],
-  ['UTF-32', Buffer.from('\xff\xfe\0\0{\0\0\0}\0\0\0', 'latin1'), ':1: it is in UTF-32'],
-])('%s is refused with its position', (_, content, output) => {
+test.each<[string, Buffer]>([
+  ['another code page', Buffer.from('{\r\n  "name": "naïve"\r\n}', 'latin1')],
+  ['a picture', Buffer.from('\x89PNG\r\n\x1a\n', 'latin1')],
+  ['UTF-16 that was cut', utf16('\ufeff{\n}').subarray(0, 7)],
+  ['half a character', utf16('\ufeff{\n"🙂"').subarray(0, 10)],
+  ['UTF-16LE without a mark', utf16('{}')],
+  ['UTF-16BE without a mark', utf16('{}').swap16()],
+  ['UTF-32', Buffer.from('\xff\xfe\0\0{\0\0\0}\0\0\0', 'latin1')],
+])('%s is refused, with the advice to save it in UTF-8', (_, content) => {
   for (const name of ['session.json', 'quorum/joint.txt']) {
     const path = save(name, content);
     const read = () => (name === 'session.json' ? readSession(path) : checkDataFile(path));
-    expect(read).toThrow(new UsageError(`${path}${output}: save it as text in UTF-8`));
+    expect(read).toThrow(new UsageError(`${path}: it is not valid text: save it as text in UTF-8`));
   }
 });
 
 test('a lone CR is preserved in a file with line feeds', () => {
-  expect(readText('a\rb\r\nc\n')).toEqual({ ok: true, value: 'a\rb\nc\n' });
-  expect(readText('')).toEqual({ ok: true, value: '' });
+  expect(readText('a\rb\r\nc\n')).toBe('a\rb\nc\n');
+  expect(readText('')).toBe('');
+});
+
+test('a replacement character that the file itself holds is kept', () => {
+  expect(readText('\xef\xbf\xbd')).toBe('\ufffd');
 });

@@ -1,7 +1,6 @@
 /** Recognizes a file by its content, because course systems and mail programs rename files. */
-import { type Bytes, bytesOfOctets } from '../../base/index.ts';
+import { type Bytes, bytesOfOctets, decodeForSearch } from '../../base/index.ts';
 import { JSON_START } from '../documents.ts';
-import { decodeText } from './decodeText.ts';
 
 /** `archive`: other than ZIP. `opaque`: a PDF, an Outlook message or an old Office document, where only some links can be found. */
 export type Format = 'zip' | 'archive' | 'opaque' | 'json' | 'mailbox' | 'mail' | 'text';
@@ -25,8 +24,9 @@ export function formatOf(data: Uint8Array): Format {
   if (['PK\x03\x04', 'PK\x05\x06', 'PK\x07\x08'].some((magic) => head.startsWith(magic))) return 'zip';
   if (OTHER_ARCHIVE.some((magic) => head.startsWith(magic)) || head.startsWith('ustar', TAR_OFFSET)) return 'archive';
   if (head.startsWith('%PDF') || head.startsWith('\xd0\xcf\x11\xe0')) return 'opaque';
-  if (JSON_START.test(head)) return 'json';
-  const text = normalizeMail(decodeText(start));
+  const decoded = decodeForSearch(start);
+  if (JSON_START.test(decoded)) return 'json';
+  const text = normalizeMail(decoded);
   if (text.search(MAILBOX_LINE) === 0) return 'mailbox';
   const [headers = ''] = text.split(/\n\r?\n/, 1);
   return HEADER.test(headers) && MAIL_HEADER.test(headers) ? 'mail' : 'text';

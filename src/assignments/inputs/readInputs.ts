@@ -2,12 +2,20 @@
  * Reads whatever a teacher has collected: files, folders, mails, mailboxes and ZIP archives, also inside each other. Each file,
  * mail, attachment and entry gives at least one result.
  */
-import { type Bytes, bytesOfOctets, fail, octetsOf, readText, utf8Encode } from '../../base/index.ts';
+import {
+  type Bytes,
+  bytesOfOctets,
+  decodeForSearch,
+  fail,
+  hasByteOrderMark,
+  octetsOf,
+  readText,
+  utf8Encode,
+} from '../../base/index.ts';
 import { MAX_FILE_BYTES } from '../../runs/index.ts';
 import { documentLinkReader } from '../documents.ts';
 import { assignmentJsonOf } from '../homeworkFile.ts';
 import type { DocumentError, Received } from '../model.ts';
-import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
 import { formatOf, hasMarkup, normalizeMail, splitMails } from './formats.ts';
 import {
@@ -65,7 +73,7 @@ async function readFile(file: InputFile): Results {
 function isHandout(data: Uint8Array): boolean {
   const format = formatOf(data);
   if (format !== 'text') return format === 'json';
-  const text = decodeText(data);
+  const text = decodeForSearch(data);
   return /^\s*[^\s<]+\s*$/.test(text) || assignmentJsonOf(text) !== undefined;
 }
 
@@ -76,7 +84,8 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
   if (format === 'zip' || format === 'mail' || format === 'mailbox') {
     if (depth >= LIMITS.depth) return failedInput(source, overLimit('depth'));
     if (format === 'zip') return readZip(data, readContext);
-    const bytes = normalizeMail(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
+    // The parts of a mail name their own encodings, unless an editor has saved the whole mail as text.
+    const bytes = normalizeMail(hasByteOrderMark(data) ? utf8Encode(decodeForSearch(data)) : bytesOfOctets(data));
     const mails = splitMails(bytes, budget.parts + 2);
     return withRepeatsSkipped(
       await (format === 'mail' && mails.length === 1 ? readMail(bytes, readContext) : readMailbox(mails, readContext)),
@@ -91,9 +100,9 @@ async function readData(data: Uint8Array, readContext: ReadContext): Results {
   if (format === 'json') {
     // Decoded strictly, so that a student's name is never misread.
     const json = readText(bytesOfOctets(data));
-    return json.ok ? readTexts(source, [json.value], budget) : failedInput(source, { code: 'encoding', problem: json.error });
+    return json === undefined ? failedInput(source, { code: 'encoding' }) : readTexts(source, [json], budget);
   }
-  const text = decodeText(data);
+  const text = decodeForSearch(data);
   const homework = assignmentJsonOf(text);
   if (homework !== undefined) return readTexts(source, [homework], budget);
   return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : withFieldLinks(text), budget);
@@ -150,7 +159,7 @@ async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget
   for (const entry of entries) {
     const unpacked = await entry.unpack();
     if (!unpacked.ok) return failedInput(source, unpacked.error);
-    files.push(decodeText(unpacked.value));
+    files.push(decodeForSearch(unpacked.value));
   }
   return withErrorIfEmpty(readTexts(source, withFieldLinks(await textOfHtml(files.join('\n'))), budget), { code: 'opaque' });
 }

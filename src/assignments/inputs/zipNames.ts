@@ -2,8 +2,7 @@
  * Guesses the encoding of the names that a ZIP archive does not mark as UTF-8. One name is often valid in several (郑伟 in GBK is
  * also UTF-8, and Müller in CP437 is also GBK), so all names of the archive decide together.
  */
-import { bytesOfOctets } from '../../base/index.ts';
-import { decodeStrictly } from './decodeText.ts';
+import { bytesOfOctets, decodeStrictly } from '../../base/index.ts';
 
 /** Matches a GBK name that was wrongly decoded as UTF-8. */
 const TWO_BYTE_RUN = /[\u0080-\u07ff]{2}/;

@@ -1,5 +1,6 @@
 /** Reads a keep file of any version as a stream of lines, and distinguishes an interrupted append from damage. Read-only. */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { decodeForSearch } from '../../base/index.ts';
 import { findInvalidPath, type StateSnapshot } from '../../engine/server/index.ts';
 import { createParser, type KeepParser } from './keepFormat.ts';
 import { createVersion1Parser } from './keepFormat1.ts';
@@ -44,8 +45,7 @@ function parserFor(path: string, start: Buffer): (header: string) => KeepParser 
     if (parser !== undefined) return parser;
     throw corruptionError(path, 1, `format version ${version} is unknown: the header is damaged, or a newer etcdscope wrote it`);
   }
-  if (/^(\xff\xfe|\xfe\xff)/.test(start.toString('latin1', 0, 2)))
-    throw corruptionError(path, 1, 'the file is in UTF-16: convert it to UTF-8');
+  if (SIGNATURE.test(decodeForSearch(start))) throw corruptionError(path, 1, 'the file is in UTF-16: convert it to UTF-8');
   throw new FileError(`${path} is not what --keep writes, or line 1 is damaged; the file was not changed`);
 }
 

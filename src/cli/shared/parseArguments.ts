@@ -1,7 +1,7 @@
 /** Argument parsing, `--help`, input files and usage errors (exit code 2), shared by all commands. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { type Bytes, describeDecodeError, readText } from '../../base/index.ts';
+import { type Bytes, NOT_TEXT, readText } from '../../base/index.ts';
 import { enterInvocationFolder, invocationOf } from './installation.ts';
 
 export const MAX_SEED = 2 ** 32 - 1;
@@ -91,7 +91,7 @@ export function toInteger(text: string, what: string, min: number, max: number):
   return value;
 }
 
-/** Reads a text file in UTF-8 or UTF-16, with any line ends. Throws {@link UsageError}, which names the file and the problem. */
+/** Reads a text file with any line ends. Throws {@link UsageError}, which names the file and the problem. */
 export function readTextFile(path: string): string {
   return decodeText(readFileBytes(path), path);
 }
@@ -110,8 +110,8 @@ export function readFileBytes(path: string): Bytes {
 /** Decodes user-supplied bytes as text. Throws {@link UsageError}, which calls the input `name`. */
 export function decodeText(file: Bytes, name: string): string {
   const text = readText(file);
-  if (text.ok) return text.value;
-  throw new UsageError(`${name}:${text.error.line}: ${describeDecodeError(text.error)}`);
+  if (text === undefined) throw new UsageError(`${name}: ${NOT_TEXT}`);
+  return text;
 }
 
 /** Reads a JSON file. Throws {@link UsageError}, which names the file, the line and the column. */

@@ -10,7 +10,7 @@ const CHARACTER_NAMES: Readonly<Record<string, string>> = {
 };
 
 export const runReadErrors = {
-  encoding: (encoding: string) => `The file is not valid ${encoding} text.`,
+  encoding: 'The file is not valid text. Save it as text in UTF-8.',
   syntax: (found: string) => `Invalid JSON: unexpected “${found}”.`,
   nonAscii: (found: string, code: string, ascii: string | undefined) =>
     `Invalid JSON: unexpected “${found}” (${code}), which is not ASCII.${ascii === undefined ? '' : ` Write ${ascii} instead.`}`,
@@ -33,7 +33,6 @@ export const runReadErrors = {
   },
   line: (line: number) => `Line ${line}`,
   column: (line: number, column: number) => `Line ${line}, column ${column}`,
-  byte: (line: number, byte: number) => `Line ${line}, byte ${byte.toLocaleString('en')}`,
   missing: 'This field is required.',
   unknown: 'This version does not support this field, and ignoring it would change the run.',
   misspelled: (suggestion: string) => `Unknown field. Did you mean “${suggestion}”?`,

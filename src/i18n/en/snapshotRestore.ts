@@ -50,7 +50,6 @@ export const snapshotRestore = {
   edited: (how: string) =>
     `A text editor saved this file ${how}. Snapshots are binary, and the damage cannot be undone: choose the original file from snapshot save.`,
   editedAs: {
-    utf16: 'in UTF-16',
     mark: 'with a byte-order mark',
     lines: 'with different line endings',
     text: 'with its hash re-encoded as text',

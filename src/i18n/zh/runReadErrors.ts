@@ -11,7 +11,7 @@ const CHARACTER_NAMES: Readonly<Record<string, string>> = {
 };
 
 export const runReadErrors: typeof english = {
-  encoding: (encoding) => `文件不是有效的 ${encoding} 文本。`,
+  encoding: '文件不是有效的文本，请以 UTF-8 编码另存为文本文件。',
   syntax: (found) => `JSON 格式错误：此处不应出现“${found}”。`,
   nonAscii: (found, code, ascii) =>
     `JSON 格式错误：此处不应出现非 ASCII 字符“${found}”（${code}）${ascii === undefined ? '。' : `，请改为半角的 ${ascii}`}`,
@@ -32,7 +32,6 @@ export const runReadErrors: typeof english = {
   },
   line: (line) => `第 ${line} 行`,
   column: (line, column) => `第 ${line} 行第 ${column} 列`,
-  byte: (line, byte) => `第 ${line} 行，第 ${byte} 字节`,
   missing: '缺少必填字段。',
   unknown: '当前版本不支持该字段，忽略它会改变运行结果。',
   misspelled: (suggestion) => `未知字段。是不是想写“${suggestion}”？`,

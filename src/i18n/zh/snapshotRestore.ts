@@ -41,7 +41,6 @@ export const snapshotRestore: typeof english = {
   large: (size, most) => `文件大小为 ${size} 字节，超过上限 ${most} 字节（每个节点都要保存一份完整副本）。`,
   edited: (how) => `该文件被文本编辑器保存过${how}。快照是二进制文件，损坏后无法还原，请选择 snapshot save 生成的原文件。`,
   editedAs: {
-    utf16: '（UTF-16 编码）',
     mark: '（添加了 BOM）',
     lines: '（换行符被转换）',
     text: '（哈希被按文本转码）',

@@ -1,9 +1,8 @@
 /** Errors from reading a run file or link, as data. `i18n` has the messages. */
-import type { TextDecodeError } from '../../base/index.ts';
 
 export type RunReadError =
   /** The bytes are not valid text. */
-  | { readonly code: 'encoding'; readonly problem: TextDecodeError }
+  | { readonly code: 'encoding' }
   /** Invalid JSON. Line and column are 1-based; `found` is '' at the end of the text. */
   | { readonly code: 'syntax'; readonly line: number; readonly column: number; readonly found: string }
   /** Valid JSON without the `format` field of a run. */

@@ -1,5 +1,5 @@
 /** Validates and summarizes a file written by `snapshot save`, before a cluster is restored from it. */
-import { type Bytes, fail, ok, type Result, readText, utf8Decode } from '../../base/index.ts';
+import { type Bytes, decodeForSearch, fail, hasByteOrderMark, octetsOf, ok, type Result, utf8Decode } from '../../base/index.ts';
 import {
   countKeys,
   decodeSnapshotFile,
@@ -35,8 +35,8 @@ export type SnapshotReadError =
   /** A text editor has changed the file irreversibly. */
   | { readonly code: 'edited'; readonly as: EditedAs };
 
-/** The evidence of editing: UTF-16, a byte-order mark, changed line endings, or binary bytes re-encoded as text. */
-export type EditedAs = 'utf16' | 'mark' | 'lines' | 'text';
+/** The evidence of editing: a byte-order mark, changed line endings, or binary bytes re-encoded as text. */
+export type EditedAs = 'mark' | 'lines' | 'text';
 
 /** File size limit. Each member, the bus and the historian hold their own store: 1.4 GB in total for five members. */
 export const MAX_SNAPSHOT_BYTES = 32_000_000;
@@ -95,17 +95,11 @@ function revertEditorChanges(file: Bytes): Bytes {
 
 /** Attributes a decoding error to a text editor if there is evidence for that. */
 function diagnose(error: SnapshotFileError, head: Bytes, tail: Bytes): SnapshotReadError {
-  if (isUtf16(head)) return { code: 'edited', as: 'utf16' };
-  if (/^\xef\xbb\xbfetcdscope snapshot/.test(head)) return { code: 'edited', as: 'mark' };
+  const octets = octetsOf(head);
+  if (hasByteOrderMark(octets) && decodeForSearch(octets).startsWith('etcdscope snapshot')) return { code: 'edited', as: 'mark' };
   if (/^etcdscope snapshot \d+\r/.test(head)) return { code: 'edited', as: 'lines' };
   const hasGrown = error.code === 'hash' || (error.code === 'size' && error.size > error.declared);
   return hasGrown && isText(tail) ? { code: 'edited', as: 'text' } : error;
-}
-
-/** Whether the snapshot header has been re-encoded as UTF-16. */
-function isUtf16(head: Bytes): boolean {
-  const text = readText(head.slice(0, 40)); // detects UTF-16 of ASCII text even without a byte-order mark
-  return text.ok && text.value.startsWith('etcdscope snapshot') && head.slice(0, 4).includes('\0');
 }
 
 /** A hash is almost never valid UTF-8. An editor that treats it as text turns each byte above 0x7f into two or three bytes. */

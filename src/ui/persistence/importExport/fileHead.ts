@@ -1,8 +1,8 @@
 /** Tells the kind of a file from its name and first bytes. */
-import { bytesOfFile } from './snapshotFile.ts';
+import { decodeForSearch } from '../../../base/index.ts';
 
-/** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
-const JSON_START = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
+/** A NUL is let through, so that the file is then refused for its encoding. */
+const JSON_START = /^[\s\0]*\{/;
 const DOCUMENT = /"format"\s*:\s*"etcdscope (?:assignment|submission)/;
 /** A link, also inside a link scanner's, or the start of a ZIP archive, a mailbox or a mail. */
 const MAY_HOLD_DOCUMENTS = /(?:[#*]|23)(?:assignment|submission)[=%-]|^PK|^From |^(?:[\w-]+:.*\r?\n(?:[ \t].*\r?\n)*){2}/;
@@ -17,10 +17,10 @@ export async function isRunFile(file: File): Promise<boolean> {
 
 /** Empty if the file cannot be read; its reader then reports the error. */
 export function headOf(file: File): Promise<string> {
-  return bytesOfFile(file.slice(0, HEAD_SIZE)).catch(() => '');
+  const head = file.slice(0, HEAD_SIZE).arrayBuffer();
+  return head.then((buffer) => decodeForSearch(new Uint8Array(buffer))).catch(() => '');
 }
 
-/** Without its NULs, UTF-16 reads as ASCII. */
 export function isDocument(head: string): boolean {
-  return (JSON_START.test(head) ? DOCUMENT : MAY_HOLD_DOCUMENTS).test(head.replaceAll('\0', ''));
+  return (JSON_START.test(head) ? DOCUMENT : MAY_HOLD_DOCUMENTS).test(head);
 }

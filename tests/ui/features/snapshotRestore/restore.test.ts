@@ -96,9 +96,8 @@ describe('a file', () => {
   });
 
   it.each<[string, string, string]>([
-    ['UTF-16LE', latin1(utf16(`\ufeff${FILE}`)), 'utf16'],
-    ['UTF-16BE', latin1(utf16(`\ufeff${FILE}`).swap16()), 'utf16'],
-    ['UTF-16LE without a mark', latin1(utf16(FILE)), 'utf16'],
+    ['UTF-16LE', latin1(utf16(`\ufeff${FILE}`)), 'mark'],
+    ['UTF-16BE', latin1(utf16(`\ufeff${FILE}`).swap16()), 'mark'],
     ['UTF-8, taken for UTF-8', latin1(Buffer.from(Buffer.from(FILE, 'latin1').toString('utf8'))), 'text'],
     ['UTF-8, taken for Latin-1', latin1(Buffer.from(FILE)), 'text'],
     ['UTF-8 with a mark', latin1(Buffer.from(`\ufeff${FILE}`)), 'mark'],
