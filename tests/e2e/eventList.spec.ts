@@ -26,6 +26,20 @@ test('the event list follows the playhead, filters, and inspects by keyboard', a
   await back.click();
   await expect(current).toBeInViewport();
 
+  await test.step('only the rows near the viewport are rendered, wherever the user scrolls', async () => {
+    const count = Number(await current.getAttribute('aria-setsize'));
+    await list.evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
+    const positionInMiddle = (): Promise<number> =>
+      list.evaluate((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return Number(document.elementFromPoint(x + width / 2, y + height / 2)?.getAttribute('aria-posinset'));
+      });
+    await expect.poll(async () => Math.round((10 * (await positionInMiddle())) / count)).toBe(5);
+    expect(await list.getByRole('option').count()).toBeLessThan(count / 2);
+    await back.click();
+    await expect(current).toBeInViewport();
+  });
+
   await page.getByRole('searchbox', { name: 'Find in the events' }).fill('becomes the leader');
   await expect(list.getByRole('option')).toHaveText([/n\d becomes the leader in term 2\./]);
   await list.press('Shift+Enter');

@@ -23,6 +23,7 @@ import type { Toasts } from './stores/toasts.ts';
 import { userStateOf } from './stores/userState.ts';
 
 type Equal<T> = (a: T, b: T) => boolean;
+type ReadableStore<S> = Pick<StoreApi<S>, 'subscribe' | 'getState'>;
 
 /** The current run. */
 export function useRun(): Run {
@@ -202,7 +203,10 @@ export function useMedia(query: string): boolean {
   );
 }
 
-function useStore<S, T>(store: Pick<StoreApi<S>, 'subscribe' | 'getState'>, select: (state: S) => T, equal?: Equal<T>): T {
+/** Selects from a zustand store. Unlike zustand's own hook, it takes a function that compares the selected values. */
+export function useStore<S>(store: ReadableStore<S>): S;
+export function useStore<S, T>(store: ReadableStore<S>, select: (state: S) => T, equal?: Equal<T>): T;
+export function useStore<S>(store: ReadableStore<S>, select = (state: S): unknown => state, equal?: Equal<unknown>): unknown {
   return useSelected(store.subscribe, store.getState, select, equal);
 }
 

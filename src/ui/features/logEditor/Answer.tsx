@@ -1,8 +1,9 @@
 /** One answer of the log editor. While the teacher has hidden it, a button that reveals it takes its place. */
+
 import { type ReactNode, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import { useStore } from 'zustand';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { type AnswerId, draftOf, isAnswerShown } from './draft.ts';
 import styles from './Verdicts.module.css';
 

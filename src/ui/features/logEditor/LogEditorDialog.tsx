@@ -4,7 +4,6 @@
  */
 
 import { useMemo, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import {
   type Cell,
   cellVerdictOf,
@@ -23,7 +22,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useRuns } from '../../core/hooks.ts';
+import { useRuns, useStore } from '../../core/hooks.ts';
 import { useKeptState } from '../../core/keptState.ts';
 import { draftOf, isAnswerShown } from './draft.ts';
 import { EditableGrid, type FigureEditor, parseTerm } from './EditableGrid.tsx';

@@ -1,13 +1,12 @@
 /** The log editor's actions: the button that starts the engine with a figure's logs, and what to know before pressing it. */
 import type { ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { type Figure, type FigureVerdict, hasUnknownLog } from '../../../figures/index.ts';
 import { describeBrokenRule } from '../../../i18n/index.ts';
 import { MAX_PRESET_TERM, openSavedRun } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { useRun, useStore } from '../../core/hooks.ts';
 import { replaceRun } from '../../session/replaceRun.ts';
 import { draftOf, isAnswerShown } from './draft.ts';
 import styles from './LogEditorDialog.module.css';

@@ -1,10 +1,9 @@
 /** The header of a challenge or drill that is open without a lesson: its kind, title and state, and the button to leave. */
-import { useStore } from 'zustand';
 import { isPassed } from '../../../lessons/index.ts';
 import styles from '../../components/TaskHeader.module.css';
 import { TaskHeader } from '../../components/TaskHeader.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { useRunState } from '../../core/hooks.ts';
+import { useRunState, useStore } from '../../core/hooks.ts';
 import { useChallengeTitle } from './ChallengeTitle.ts';
 import { challengeSessionOf } from './challengeSession.ts';
 

@@ -1,8 +1,9 @@
 /** Finds the built-in challenge that the current run holds. */
+
 import { useEffect, useState } from 'react';
-import { useStore } from 'zustand';
 import type { Challenge } from '../../../lessons/index.ts';
 import { useApp } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { type ChallengeEntry, challengesNamedBy, findChallenge } from './builtInChallenges.ts';
 
 /** Undefined until it has loaded, for any other challenge, and in homework, which offers neither solutions nor other challenges. */

@@ -3,12 +3,11 @@
  */
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useStore } from 'zustand';
 import type { Question } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useModal } from '../../components/useModal.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useArrangement, useClusterKey } from '../../core/hooks.ts';
+import { useArrangement, useClusterKey, useStore } from '../../core/hooks.ts';
 import { plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { closingLabel, FULL_SCREEN_REQUEST } from './channelProtocol.ts';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';

@@ -1,11 +1,12 @@
 /** Free practice: one exercise after another, of the kinds that the student has chosen in the catalog. */
+
 import { useEffect } from 'react';
-import { useStore } from 'zustand';
 import { deepEqual, truncate } from '../../../base/index.ts';
 import { EXERCISE_KINDS, GENERATOR_1_KINDS, isRightAnswer, type RaftExercise } from '../../../practice/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { unstartedRun } from '../../features/logEditor/runs.ts';
 import { openSaved } from '../../session/importRun.ts';
 import { ExerciseCard } from './ExerciseCard.tsx';

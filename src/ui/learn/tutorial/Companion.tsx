@@ -1,7 +1,6 @@
 /** The header, text and buttons of the article's companion, which the layouts place like those of a lesson. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { useStore } from 'zustand/react';
 import { LESSONS } from '../../../lessons/index.ts';
 import { Button, IconButton } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -12,7 +11,7 @@ import { useAnnouncement } from '../../core/announcer/useAnnouncement.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isBlocked } from '../../core/consoles/consolePanes.ts';
 import { isFocusFree } from '../../core/focus/focusRecovery.ts';
-import { useActivity, useFrame, useLanguage, useRunState, useTimedFrame } from '../../core/hooks.ts';
+import { useActivity, useFrame, useLanguage, useRunState, useStore, useTimedFrame } from '../../core/hooks.ts';
 import { useKeptState } from '../../core/keptState.ts';
 import { useTitlePart } from '../../core/rendering/useTitlePart.ts';
 import { tutorialRowOf } from '../../core/stores/activity.ts';

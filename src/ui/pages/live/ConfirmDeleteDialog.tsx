@@ -1,11 +1,11 @@
 /** Confirmation dialog for a bulk delete on the real cluster, showing how many keys are affected. */
 
 import { useRef } from 'react';
-import { useStore } from 'zustand/react';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogActions } from '../../components/DialogActions.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import type { LiveClusterProps } from './liveCluster.ts';
 
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {

@@ -1,10 +1,11 @@
 /** The live page's Keys tab: lists keys by prefix and shows the version history of a selected key. */
+
 import { useEffect, useState } from 'react';
-import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { type KeyValue, keyRange, rangeRequest } from '../../../console/index.ts';
 import { Button, CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { formatValue } from './formatValue.ts';
 import { fetchKeyHistory, type LiveKeyHistory } from './keyHistory.ts';
 import styles from './LivePage.module.css';

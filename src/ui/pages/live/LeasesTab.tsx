@@ -1,8 +1,9 @@
 /** The live page's Leases tab: each lease with its remaining TTL and attached keys. */
+
 import { useEffect, useState } from 'react';
-import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';

@@ -2,7 +2,6 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useStore } from 'zustand/react';
 import { utf8Decode, utf8Encode } from '../../../base/index.ts';
 import {
   type CompletionData,
@@ -23,6 +22,7 @@ import wholeLines from '../../components/wholeLines.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { linesReadByCommands } from '../../core/consoles/sessionLines.ts';
 import { download } from '../../core/files/downloadFile.ts';
+import { useStore } from '../../core/hooks.ts';
 import { InputLine } from '../../regions/console/InputLine.tsx';
 import { HintText } from '../../regions/console/output/HintText.tsx';
 import { MoreLinesButton } from '../../regions/console/output/MoreLinesButton.tsx';

@@ -1,12 +1,12 @@
 /** Layout of the live page: members and console on the left; keys, watches and leases on the right. Phones show one at a time. */
 
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
-import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
 import { LANGUAGES, type Language, type Messages } from '../../../i18n/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { useWindowSize } from '../../core/size/useWindowSize.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';

@@ -1,7 +1,8 @@
 /** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
-import { useStore } from 'zustand/react';
+
 import { useMessages } from '../../core/appContext.tsx';
 import { formatSize } from '../../core/format/formatSize.ts';
+import { useStore } from '../../core/hooks.ts';
 import { RoleGlyph } from '../../regions/console/endpoint/RoleGlyph.tsx';
 import type { MemberStatus } from './clusterStatus.ts';
 import styles from './LivePage.module.css';

@@ -1,11 +1,12 @@
 /** The live page's Watches tab: lists each open watch with its events and the periods in which it was disconnected. */
+
 import { type FormEvent, useEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { keyRange } from '../../../console/index.ts';
 import { CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
+import { useStore } from '../../core/hooks.ts';
 import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
 import type { LiveCluster, LiveClusterProps } from './liveCluster.ts';

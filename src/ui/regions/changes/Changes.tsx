@@ -8,6 +8,7 @@ import { formatNow } from '../../../i18n/index.ts';
 import { explain, nowOf, statedParts } from '../../../view/index.ts';
 import { PAGE_CLIENT } from '../../../workers/index.ts';
 import { UserText, userTextsOf } from '../../components/UserText.tsx';
+import { VirtualRows } from '../../components/VirtualRows.tsx';
 import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
@@ -18,10 +19,12 @@ import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './Changes.module.css';
 import { markCutRows, pageDistance } from './cutRows.ts';
 import { Row } from './Row.tsx';
-import { RowBlocks } from './RowBlocks.tsx';
 import { ScrollButtons } from './ScrollButtons.tsx';
 import { useListRows } from './useListRows.ts';
 
+const BLOCK_SIZES = [10];
+/** This many of the newest rows up to the playhead are always rendered. */
+const NEWEST_COUNT = 24;
 const FOLLOW_OPTIONS = { rowSelector: '[data-row]', pausesUnderPointer: true, limitOf, onPositioned: markCutRows };
 
 /** The list follows its end only up to the first later action, and shows that action if it has the height for four such rows. */
@@ -64,7 +67,9 @@ function Rows({ isBrief }: { readonly isBrief: boolean }) {
   const { attach, box, setMode } = useFollowEnd(FOLLOW_OPTIONS);
   const head = useRef<HTMLDivElement>(null);
   const [chosenId, choose] = useState<number>();
-  const active = rows.find(({ id }) => id === chosenId) ?? rows[Math.max(0, reachedCount - 1)];
+  const chosenIndex = rows.findIndex(({ id }) => id === chosenId);
+  const activeIndex = chosenIndex < 0 ? Math.max(0, reachedCount - 1) : chosenIndex;
+  const active = rows[activeIndex];
   // Orca follows a list's selection wherever the focus is, so each new row would take the reader away from their place.
   const [hasFocus, setHasFocus] = useState(false);
   const atLive = useRunState((state) => state.atLive);
@@ -95,8 +100,9 @@ function Rows({ isBrief }: { readonly isBrief: boolean }) {
   }, [box, hasLater, isBrief, setMode]);
 
   function onKeyDown(event: KeyboardEvent): void {
-    const index = rows.findIndex(({ id }) => id === active?.id);
-    const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: rows.length - 1, Enter: index }[event.key];
+    const next = { ArrowUp: activeIndex - 1, ArrowDown: activeIndex + 1, Home: 0, End: rows.length - 1, Enter: activeIndex }[
+      event.key
+    ];
     if (next === undefined) return;
     event.preventDefault();
     if (event.key === 'Enter') goTo(active);
@@ -106,6 +112,34 @@ function Rows({ isBrief }: { readonly isBrief: boolean }) {
       choose(isLast ? undefined : rows[next].id);
       setMode(isLast ? 'limit' : 'reading', prefix + rows[next].id);
     }
+  }
+
+  /** A screen reader reads the active row, and a new row must not wait for an observer. */
+  function isRequired(start: number, end: number): boolean {
+    const hasNewest = end > reachedCount - NEWEST_COUNT && start <= reachedCount;
+    return hasNewest || (start <= activeIndex && activeIndex < end);
+  }
+
+  function renderRow(index: number): ReactNode {
+    const row = rows[index];
+    return (
+      row && (
+        // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
+        <div
+          key={row.id}
+          id={prefix + row.id}
+          role="option"
+          aria-selected={hasFocus && row === active}
+          aria-posinset={index + 1}
+          aria-setsize={rows.length}
+          className={styles.row}
+          data-row={row.type}
+          data-activity={row.type === 'change' ? row.activity.type : undefined}
+        >
+          <Row row={row} previous={rows[index - 1]} namesClients={namesClients} isBrief={isBrief} actorOf={run.actorOf} />
+        </div>
+      )
+    );
   }
 
   return (
@@ -129,24 +163,16 @@ function Rows({ isBrief }: { readonly isBrief: boolean }) {
               // The target of a click is always an element.
               onClick={({ target }) => goTo(rows.find(({ id }) => prefix + id === (target as Element).closest('[data-row]')?.id))}
             >
-              <RowBlocks rows={rows} reachedCount={reachedCount} activeId={active?.id} scroller={box}>
-                {(row, index) => (
-                  // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names its option with aria-activedescendant
-                  <div
-                    key={row.id}
-                    id={prefix + row.id}
-                    role="option"
-                    aria-selected={hasFocus && row === active}
-                    aria-posinset={index + 1}
-                    aria-setsize={rows.length}
-                    className={styles.row}
-                    data-row={row.type}
-                    data-activity={row.type === 'change' ? row.activity.type : undefined}
-                  >
-                    <Row row={row} previous={rows[index - 1]} namesClients={namesClients} isBrief={isBrief} actorOf={run.actorOf} />
-                  </div>
-                )}
-              </RowBlocks>
+              <VirtualRows
+                start={0}
+                end={rows.length}
+                idAt={(index) => rows[index]?.id ?? 0}
+                blockSizes={BLOCK_SIZES}
+                isRequired={isRequired}
+                scroller={box}
+              >
+                {renderRow}
+              </VirtualRows>
             </div>
           </div>
         </div>

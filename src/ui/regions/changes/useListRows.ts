@@ -1,11 +1,10 @@
 /** Selects the rows of the list. They change with the list of changes, and when the playhead passes an action. */
 import { useMemo, useState } from 'react';
-import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { changeRowsOf } from '../../../view/index.ts';
 import { endedProgramsOf } from '../../core/consoles/endedPrograms.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, usePublishedFrame, useRun, useTimedFrame } from '../../core/hooks.ts';
+import { useFrame, usePublishedFrame, useRun, useStore, useTimedFrame } from '../../core/hooks.ts';
 import { countUpTo, earlierRowsOf, type ListRow, laterRowsOf, listRowsOf, type OutlineRow } from './listRows.ts';
 
 interface ListRows {

@@ -1,6 +1,5 @@
 /** A pane's prompt: its sign, the input, the buttons beside it and the suggestions. */
 
-import { useStore } from 'zustand/react';
 import { deepEqual, memberName } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
@@ -10,7 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ConsoleStore, ConsoleTab } from '../../core/consoles/consoles.ts';
 import { unreadError } from '../../core/consoles/sessionLines.ts';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useFrame, usePageState, useRun, useRunState, useSettings } from '../../core/hooks.ts';
+import { useFrame, usePageState, useRun, useRunState, useSettings, useStore } from '../../core/hooks.ts';
 import { exampleKeyOf } from '../../core/run/drill.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import styles from './CommandLine.module.css';

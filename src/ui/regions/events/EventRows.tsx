@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useS
 import { formatEvent } from '../../../i18n/index.ts';
 import { positionOfId, type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
+import { VirtualRows } from '../../components/VirtualRows.tsx';
 import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -11,9 +12,10 @@ import { termHue } from '../../core/theme/termHue.ts';
 import { idOfSelectable, selectableOf } from '../sequence/selection.ts';
 import styles from './EventList.module.css';
 import type { EventSearch } from './eventSearch.ts';
-import { useRowWindow } from './useRowWindow.ts';
+import { useRevealedRow } from './useRevealedRow.ts';
 
 const PAGE_SIZE = 10;
+const BLOCK_SIZES = [9000, 300, 10];
 
 /** @param current the position of the last row up to the playhead; -1 if there is none */
 export function EventRows({ search, current }: { readonly search: EventSearch; readonly current: number }) {
@@ -24,7 +26,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   const run = useRun();
   const listId = useId();
   const list = useRef<HTMLDivElement>(null);
-  const rows = useRowWindow(list, ids.length);
+  const rows = useRevealedRow(list);
   const [isFollowing, setFollowing] = useState(true);
 
   /** The row that the user chose last. Several rows can stand for one selected item, as a request's retries do. */
@@ -97,13 +99,9 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
         tabIndex={0}
         aria-label={texts.title}
         aria-describedby={`${listId}-help`}
-        aria-activedescendant={active >= rows.start && active < rows.end ? `${listId}-${active}` : undefined}
+        aria-activedescendant={active >= 0 ? `${listId}-${active}` : undefined}
         onKeyDown={onKeyDown}
-        onScroll={() => {
-          if (!rows.isPlaced()) return;
-          setFollowing(rows.isVisible(current));
-          rows.onScroll();
-        }}
+        onScroll={() => rows.isPlaced() && setFollowing(rows.isVisible(current))}
         onMouseDown={(event) => event.detail > 1 && event.preventDefault()} // a double click would select a word
         onClick={({ target, detail }) => {
           // A drag that selects text for copying also ends in a click.
@@ -112,24 +110,33 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
           if (position != null) open(Number(position) - 1, detail > 1);
         }}
       >
-        {ids.slice(rows.start, rows.end).map((id, i) => {
-          const event = sequenceEventAt(index, id, search.query.until);
-          const position = rows.start + i;
-          return (
-            <Row
-              key={id}
-              domId={`${listId}-${position}`}
-              position={position}
-              count={ids.length}
-              at={event.at}
-              sentence={formatEvent(messages, event)}
-              hue={termHue('term' in event ? event.term : 0)}
-              tone={toneOf(event)}
-              when={position > current ? 'later' : position === current ? 'now' : 'earlier'}
-              isSelected={position === active}
-            />
-          );
-        })}
+        <VirtualRows
+          start={0}
+          end={ids.length}
+          idAt={(position) => position}
+          blockSizes={BLOCK_SIZES}
+          isRequired={(start, end) => rows.isNear(start, end) || (start <= active && active < end)}
+          scroller={list}
+        >
+          {(position) => {
+            const id = ids[position] ?? 0;
+            const event = sequenceEventAt(index, id, search.query.until);
+            return (
+              <Row
+                key={id}
+                domId={`${listId}-${position}`}
+                position={position}
+                count={ids.length}
+                at={event.at}
+                sentence={formatEvent(messages, event)}
+                hue={termHue('term' in event ? event.term : 0)}
+                tone={toneOf(event)}
+                when={position > current ? 'later' : position === current ? 'now' : 'earlier'}
+                isSelected={position === active}
+              />
+            );
+          }}
+        </VirtualRows>
       </div>
       <p id={`${listId}-help`} hidden>
         {texts.help}

@@ -1,7 +1,6 @@
 /** The banner above a student's run. It names the attempt and leads back to the results. */
 
 import { useEffect, useMemo, useRef } from 'react';
-import { useStore } from 'zustand';
 import { printable } from '../../../../assignments/index.ts';
 import { digestOf } from '../../../../base/index.ts';
 import { formatItem, formatItemResult } from '../../../../i18n/index.ts';
@@ -9,7 +8,7 @@ import styles from '../../../components/Banner.module.css';
 import { Banner, BannerText } from '../../../components/Banner.tsx';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useLanguage } from '../../../core/hooks.ts';
+import { useLanguage, useStore } from '../../../core/hooks.ts';
 import { useTitlePart } from '../../../core/rendering/useTitlePart.ts';
 import { SCENE } from '../../../core/stores/activity.ts';
 import { gradingSessionOf } from './openGrading.ts';

@@ -1,7 +1,6 @@
 /** The "Grade submissions" dialog: takes files and links, and shows the progress and the results. */
 
 import { type FormEvent, useState } from 'react';
-import { useStore } from 'zustand';
 import { printable, type Rejected, writeCsv } from '../../../../assignments/index.ts';
 import { csvRows, formatDocumentError, formatTooSlow } from '../../../../i18n/index.ts';
 import { isChunkError } from '../../../../workers/index.ts';
@@ -16,7 +15,7 @@ import { FrameDownloadNote } from '../../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { download } from '../../../core/files/downloadFile.ts';
-import { useLanguage } from '../../../core/hooks.ts';
+import { useLanguage, useStore } from '../../../core/hooks.ts';
 import { safeFileName } from '../../../persistence/importExport/runFile.ts';
 import styles from './Grading.module.css';
 import type { GradingSession, GradingState } from './gradingSession.ts';

@@ -2,7 +2,6 @@
 
 import { type ComponentType, type FormEvent, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useStore } from 'zustand';
 import { memberName } from '../../../../base/index.ts';
 import {
   BLANK_COMPARE,
@@ -15,7 +14,7 @@ import {
 import { Button, CloseButton, SubmitButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
-import { usePageState, useRun } from '../../../core/hooks.ts';
+import { usePageState, useRun, useStore } from '../../../core/hooks.ts';
 import { draftStoreOf, EMPTY_FORM, withBlankRows } from './draftStore.ts';
 import { CompareFields, OperationFields, type TxnRowProps } from './rows.tsx';
 import styles from './TxnForm.module.css';
