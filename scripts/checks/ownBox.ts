@@ -1,5 +1,5 @@
 /**
- * Checks that only layouts know the window, and that a region knows only its own box. Elsewhere in `src/ui`, it rejects window
+ * Checks that only layouts measure the window, and a region only its own box. Elsewhere in `src/ui`, it rejects window
  * queries and units, flags on the root element, and selectors for attributes that another folder writes. It matches text, without
  * comments.
  */

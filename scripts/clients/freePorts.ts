@@ -1,3 +1,4 @@
+/** Chooses the ports of the servers that the client tests start. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 

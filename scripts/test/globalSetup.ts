@@ -1,3 +1,4 @@
+/** Prepares the page that all browser tests share. */
 import { build } from 'vite';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { buildCli } from '../build/buildCli.ts';

@@ -1,3 +1,4 @@
+/** Public API of the protocol between the page and its local server. */
 export * from './multiplexer.ts';
 export { openRemoteTarget, type RemoteTarget, serveTarget } from './remoteConsoleTarget.ts';
 export {

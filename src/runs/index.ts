@@ -1,3 +1,4 @@
+/** Public API of the run format. */
 export type { ClusterKind, ClusterPreset, KindFields, Stall, StallCause, UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
 export { primedModelWith } from './compression/primingText.ts';

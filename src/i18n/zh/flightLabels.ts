@@ -1,3 +1,4 @@
+/** The Chinese labels of messages on the stage. */
 import type { Messages } from '../en/messages.ts';
 
 export const flightLabels: Messages['flightLabels'] = {

@@ -1,3 +1,4 @@
+/** Gives the explanations the cluster's state at a time in the run's past. */
 import { raftTermAt } from '../../engine/raft/index.ts';
 import {
   type CausalEvent,

@@ -1,3 +1,4 @@
+/** Finds the events that match a filter and a text. A text is searched in slices, so that typing stays responsive. */
 import { formatEvent, type Messages } from '../../../i18n/index.ts';
 import {
   firstIdAfter,
