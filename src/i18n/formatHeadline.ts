@@ -59,7 +59,7 @@ function formatDuration({ headline }: Messages, activity: ClusterActivity | unde
   return activity?.type === 'result' && activity.duration !== undefined && headline.took(activity.duration);
 }
 
-export function formatReason(messages: Messages, why: Rationale, isSimple = false): string {
+function formatReason(messages: Messages, why: Rationale, isSimple = false): string {
   if (why.type === 'condition') return formatActivity(messages, why.condition, { isSimple });
   if (why.type === 'network')
     return why.effect ? formatActivity(messages, why.effect, { isSimple }) : formatNetwork(messages, why.shape).details;
@@ -110,6 +110,7 @@ export function formatNow(messages: Messages, now: Now, isSimple = false, omitte
     ...clients.map(({ activity, owner }) => formatActivity(messages, activity, { owner, isSimple, place: 'within' })),
     // A client's condition takes the place of what is only reassuring, so that Now leaves the list its rows.
     has('tolerance') && now.clients.length === 0 && tolerance && texts.tolerance(tolerance.count, tolerance.isMore),
+    now.conflict && texts.conflict(now.conflict),
     has('oldData') && oldData.length > 0 && texts.oldData(oldData),
     has('lock') && now.lock && texts.lock(messages.clientName(now.lock.client, 'within'), now.lock.name),
     now.areLeasesStopped && texts.leasesStopped,

@@ -11,7 +11,7 @@ export { formatRange } from './en/ruleUseParts.ts';
 export type { NamedEntry } from './en/stepWording.ts';
 export * from './figureQuestions.ts';
 export { formatAction } from './formatAction.ts';
-export { formatDiagnosis, formatRemedies } from './formatDiagnosis.ts';
+export { formatDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { describeExercise, describeMistakes, describeOptions } from './formatExercise.ts';
 export * from './formatFigure.ts';
@@ -20,7 +20,6 @@ export {
   formatChangeRow,
   formatHeadline,
   formatNow,
-  formatReason,
   formatResultLines,
   type HeadlineTexts,
 } from './formatHeadline.ts';

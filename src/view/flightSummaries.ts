@@ -1,14 +1,16 @@
 /** Summarizes what each message in flight says, and ranks the messages by how much they matter now. */
 
+import { leaderWithQuorum } from './facts/leader.ts';
+import { requestStateOf } from './facts/requestState.ts';
+import { isPendingCall } from './frame/callFrame.ts';
 import { entryTextOn } from './frame/entryTexts.ts';
 import type { CallFrame, Flight, FlightKind, Frame } from './frame/frame.ts';
 import type { EntryText } from './frame/logTypes.ts';
 import { logTerm } from './frame/lookup.ts';
 import { textsOn } from './frame/tablesAt.ts';
-import { quorumStatusOf } from './quorumStatus/index.ts';
-import type { QuorumStatusData } from './quorumStatus/types.ts';
 import type { RuleUse } from './rules/decision.ts';
 import { decided, refusalUse } from './rules/uses.ts';
+import { awaitsCommit, isChangingLeader } from './selectors/pendingWork.ts';
 
 export interface FlightSummary {
   readonly flight: Flight;
@@ -45,9 +47,16 @@ const TOPICS: Readonly<Record<FlightKind, FlightTopic>> = {
 };
 const KINDS = Object.keys(TOPICS);
 
-function subjectOf(status: QuorumStatusData): FlightTopic | undefined {
-  if (status.type === 'request') return status.state.type === 'readIndex' ? 'read' : undefined;
-  return ['votes', 'splitVote', 'transfer'].includes(status.type) ? 'election' : undefined;
+/** The topic that the cluster is waiting for, unless that is the log, whose messages come first anyway. */
+function awaitedTopic(frame: Frame): FlightTopic | undefined {
+  if (isChangingLeader(frame)) return 'election';
+  const leader = leaderWithQuorum(frame);
+  if (leader === undefined || awaitsCommit(frame, leader)) return undefined;
+  return frame.calls.some(
+    (call) => isPendingCall(call) && call.answer === undefined && requestStateOf(frame, call)?.type === 'readIndex',
+  )
+    ? 'read'
+    : undefined;
 }
 
 export function topicOf({ kind, carriesRead, isRedundant }: Flight): FlightTopic {
@@ -58,7 +67,7 @@ export function topicOf({ kind, carriesRead, isRedundant }: Flight): FlightTopic
 /** First the messages about what the cluster is waiting for, and last idle heartbeats. */
 export function summarizeFlights(frame: Frame, flights: readonly Flight[]): readonly FlightSummary[] {
   const topics = new Set(flights.map(topicOf).filter((topic) => topic !== 'idle'));
-  const subject = topics.size > 1 ? subjectOf(quorumStatusOf(frame)) : undefined;
+  const subject = topics.size > 1 ? awaitedTopic(frame) : undefined;
   const tier = (flight: Flight) => (topicOf(flight) === subject ? 0 : topicOf(flight) === 'idle' ? 2 : 1);
   return flights
     .toSorted((a, b) => tier(a) - tier(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))

@@ -176,7 +176,6 @@ export { type FileRecord, filesBefore } from './procedures/fileHistory.ts';
 export { createManualOperation, type ManualOperation, type SharedFiles } from './procedures/manualOperation.ts';
 export { memberAddHints, type ProcedureHint, type ProcedureHintType, procedureHint } from './procedures/procedureHint.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './procedures/restoreFaults.ts';
-export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';

@@ -44,8 +44,8 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await openUnseeded(page, link);
   await expect(page.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
   // The page's explanation could give the answer away.
-  const needed = page.locator('[data-region="needed"] > *').first();
-  await expect(needed).toBeHidden();
+  const now = page.locator('[data-now]');
+  await expect(now).toBeHidden();
   await openShare(page);
   await page.getByRole('button', { name: 'Export image' }).click();
   await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
@@ -53,10 +53,10 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.getByRole('button', { name: 'A n1' }).click();
   await expect(page.getByText('Its log is behind.')).toBeVisible();
-  await expect(needed).toBeHidden();
+  await expect(now).toBeHidden();
   await page.keyboard.press('b');
   await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
-  await expect(needed).toBeVisible();
+  await expect(now).toBeVisible();
 
   await test.step('a note opens the Store, and an image has its chart', async () => {
     await advanceBy(page, SECOND / 4);

@@ -64,7 +64,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await page.keyboard.press('Enter');
     await page.locator('[data-where="branch"]').waitFor();
     await button(page, 'Detailed').click();
-    await expect(page.locator('[data-region="needed"]')).toBeEmpty();
+    await expect(page.locator('[data-region="changes"]')).toBeEmpty();
     await button(page, 'Back to the lesson').click();
     await answers.getByRole('button', { name: /one missed heartbeat/ }).click();
     await button(page, 'Skip').click();

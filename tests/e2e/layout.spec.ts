@@ -6,7 +6,7 @@
  * @covers src/ui/app/layouts
  * @covers src/ui/core/arrangement
  * @covers src/ui/regions/stage
- * @covers src/ui/regions/quorum
+ * @covers src/ui/regions/changes
  * @covers src/ui/regions/log
  */
 import { expect, type Page } from '@playwright/test';

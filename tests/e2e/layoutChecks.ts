@@ -329,7 +329,7 @@ function findCoveredControls(page: Page): Promise<string[]> {
     for (const element of document.querySelectorAll('#root :is(button, input)')) {
       const box = element.getBoundingClientRect();
       // Controls in a scrolling container are reached by scrolling.
-      const mayScroll = element.closest('[role="toolbar"], [role="log"], [data-region="needed"]') !== null;
+      const mayScroll = element.closest('[role="toolbar"], [role="log"]') !== null;
       if (mayScroll || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       if (!isHit(element, box.x + box.width / 2, box.y + box.height / 2))
         covered.push(element.getAttribute('aria-label') ?? element.textContent ?? '');

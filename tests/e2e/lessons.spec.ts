@@ -52,7 +52,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   await skip(page);
   await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
   // The explanation would give the answer away, and the question cannot be skipped.
-  await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
+  await expect(page.locator('[data-now]')).toBeHidden();
   await expect(next(page)).toBeDisabled();
   await expectMemberWorkers(page, 3);
   const before = await inPage(page, (run) => run.live());

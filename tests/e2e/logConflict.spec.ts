@@ -1,8 +1,8 @@
 /**
- * The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
+ * At a note, Now's sentence on a log conflict (two entries at one index) is shown in full, in both languages.
  *
  * @covers src/ui/regions/log
- * @covers src/ui/regions/quorum
+ * @covers src/ui/regions/changes
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
@@ -22,7 +22,6 @@ test('the explanation of a conflict fits, also in presentation mode', async ({ p
   await advanceUntil(page, (run) =>
     run.frame().members.some(({ role, term, commitIndex }) => role === 'leader' && term === 3 && commitIndex > 15),
   );
-  // Only a note, a stop or an embed has the card.
   await inPage(page, (run) =>
     run.setAnnotations({ ...run.state().annotations, marks: [{ type: 'caption', at: run.live() - 1, text: 'A conflict.' }] }),
   );
@@ -39,10 +38,9 @@ test('the explanation of a conflict fits, also in presentation mode', async ({ p
 });
 
 async function expectFit(page: Page): Promise<void> {
-  const needed = page.locator('[data-region="needed"]');
-  await expect(needed).toHaveAttribute('data-needed', 'logConflict');
-  await expect(needed.locator('li')).toHaveCount(2);
-  expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
+  const now = page.locator('[data-now]');
+  await expect(now).toContainText(/conflict at index 16|索引 16 冲突/);
+  await expect(now).toBeInViewport({ ratio: 1 });
   // The legend drops whole lines to make space.
   const lines = await page.locator('[data-region="legend"]').evaluate((legend) => {
     const frame = legend.getBoundingClientRect();

@@ -9,12 +9,11 @@ import { whileVisible } from './fixtures.ts';
 import { walkTo } from './lessonFixtures.ts';
 
 const SELECTORS: Readonly<Record<string, string>> = {
-  quorumCard: '[data-region="needed"]',
   console: '[data-region="prompt"]',
   timeline: '[data-region="lanes"], [data-form="phone"]',
 };
 /** In px. Other regions need 100. The whole log of a single member is lower than that. */
-const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, quorumCard: 80 };
+const MIN_HEIGHTS: Readonly<Record<string, number>> = { sequence: 260, history: 200, log: 90, console: 80, changes: 80 };
 
 interface Target {
   readonly selector: string;

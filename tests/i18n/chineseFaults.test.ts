@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
 import { formatAction, loadMessages } from '../../src/i18n/index.ts';
+import { describeFaults } from '../../src/i18n/zh/activeFaults.ts';
 import type { ActionDescription, Diagnosis, Remedy } from '../../src/view/index.ts';
 
 const zh = await loadMessages('zh');
@@ -39,7 +40,7 @@ test.each([
   ['n1 与 n4 之间的链路被切断，n3 到 n2 的链路单向中断', [fault('cut', [1, 4]), fault('cut', [3, 2], '', { variant: 'oneWay' })]],
   ['n1 宕机；n2 已挂起；另有 2 项故障', [fault('stop', [1]), fault('pause', [2]), fault('wipe', [3]), fault('wipe', [4])]],
 ])('active faults: %s', (clause, faults) => {
-  expect(zh.quorum.faults(faults)).toBe(`当前故障：${clause}。`);
+  expect(describeFaults(faults)).toBe(`当前故障：${clause}。`);
 });
 
 test('the confirmation of a lasting fault does not read as an order', () => {

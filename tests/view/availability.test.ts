@@ -1,5 +1,5 @@
 /**
- * What the headline, the quorum card and the group labels say in real runs where a count of cuts and crashes would mislead.
+ * What the headline, Now and the group labels say in real runs where a count of cuts and crashes would mislead.
  *
  * @module-tag long
  */
@@ -14,7 +14,9 @@ import { controlContextOf } from '../../src/runs/faults/controlContext.ts';
 import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
 import { memberOf } from '../../src/sim/kernel/state.ts';
+import { remediesOf } from '../../src/view/availability/index.ts';
 import { explainActiveFaults } from '../../src/view/facts/blockingFaults.ts';
+import { pendingWriteOutcomeOf } from '../../src/view/facts/requestState.ts';
 import {
   activeFaultsOf,
   canServe,
@@ -23,13 +25,15 @@ import {
   committedTerm,
   endpointAbility,
   explain,
+  type Frame,
   islandAbility,
   membershipStatusOf,
   modelOf,
-  quorumStatusOf,
+  nowOf,
   toleranceOf,
   writeOutcomeOf,
 } from '../../src/view/index.ts';
+import { isSettled } from '../../src/view/selectors/pendingWork.ts';
 import { statementOf, waitingStatement } from './headlineText.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
@@ -48,7 +52,7 @@ function cluster(members = 3, more: Partial<Scenario> = {}) {
     wait,
     frame: () => frame,
     page: () =>
-      pageSentences(frame, ['statement', 'needed'])
+      pageSentences(frame, ['statement', 'now'])
         .map(([, sentence]) => sentence)
         .join(' '),
     put(member: number) {
@@ -77,11 +81,10 @@ it('promises no message to a member that loses them all', () => {
   expect(frame().members.map((member) => canServe(modelOf(frame()), member, 'write'))).toEqual(['yes', 'yes', 'no']);
 });
 
-it('says that nothing commits with two stalled disks, before any write', () => {
+it('claims no fault tolerance with two stalled disks, before any write', () => {
   const { fault, page } = cluster();
-  expect(page()).toContain('Any 1 member may fail.');
+  expect(page()).toContain('Any 1 of 3 members may fail.');
   fault('disk 1 stall', 'disk 2 stall');
-  expect(page()).toContain('Nothing new can be committed. Active faults: ');
   expect(page()).not.toContain('may fail');
 });
 
@@ -108,10 +111,10 @@ it('counts both majorities of a joint configuration, and advises what is enough'
 });
 
 it('does not advise starting a wiped member', () => {
-  const { fault, wait, page } = cluster();
+  const { fault, wait, frame } = cluster();
   fault('stop 2', 'wipe 2', 'start 2', 'stop 1');
   wait(4);
-  expect(page()).toContain('A majority is 2 of 3, but only 1 is running. Start n1.');
+  expect(remediesOf(modelOf(frame()))).toMatchObject([{ starts: [{ members: ['n1'] }] }]);
 });
 
 it('says that a member is behind, not catching up, while its entries are dropped', () => {
@@ -119,15 +122,14 @@ it('says that a member is behind, not catching up, while its entries are dropped
   fault('drop MsgApp 3>1');
   for (let i = 0; i < 5; i++) put(2);
   wait(1);
-  expect(page()).toContain('n1 is behind');
+  expect(page()).toContain('n1 has old data');
   expect(page()).not.toContain('catching up');
   expect(frame().members.map((member) => catchUp(frame(), member))).toEqual([undefined, undefined, undefined]);
 });
 
-it.each(['loss all 70%', 'slow all 700ms'])('names the fault and predicts nothing after %s', (line) => {
+it.each(['loss all 70%', 'slow all 700ms'])('predicts nothing after %s', (line) => {
   const { fault, page, frame } = cluster();
   fault(line);
-  expect(page()).toContain('Active fault: ');
   expect(page()).not.toMatch(/fault tolerance|may fail/);
   expect(claimsOf(frame()).filter((claim) => !('repairs' in claim))).toEqual([]);
 });
@@ -143,7 +145,7 @@ it.each([[['stop 1', 'pause 2']], [['isolate 1', 'isolate 2']], [['stop 1', 'sto
       expect(answers).not.toContain('uncertain');
       expect(now.islands.map((island) => islandAbility(now, island))).not.toContain('uncertain');
       expect(toleranceOf(modelOf(now)) !== undefined).toBe(answers.includes('yes'));
-      expect(quorumStatusOf(now)).not.toMatchObject({ type: 'noQuorum', remedies: [] });
+      if (!answers.includes('yes')) expect(remediesOf(modelOf(now))).not.toEqual([]);
       wait(0.07);
     }
   },
@@ -238,7 +240,7 @@ it('measures a leader’s silence from the change that took its majority', () =>
   expect(page()).toMatch(/No majority has replied for 0\.3.s/);
 });
 
-it('counts a learner’s disk among those of a conflicting entry', () => {
+it('names a learner among the holders of a conflicting entry', () => {
   const { run, fault, put, wait, page } = cluster();
   wait(4);
   actInline(run, askAt(3, 9, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: true }));
@@ -248,7 +250,7 @@ it('counts a learner’s disk among those of a conflicting entry', () => {
   fault('split 1,2 | 3,4');
   put(3);
   wait(4);
-  expect(page()).toContain('a=1, term 2: on 2 disks.');
+  expect(page()).toContain('term 2 on n3 and n4');
 });
 
 it('does not say that the leader is confirming a read whose response is dropped', () => {
@@ -279,7 +281,7 @@ it.each([
   fault('isolate 3');
   put(3);
   wait(4);
-  expect(quorumStatusOf(frame()).type).toBe('logConflict');
+  expect(nowOf(frame()).conflict?.terms[0]?.members).toEqual(['n3']);
   expect(page()).not.toContain('will overwrite');
   fault('heal', ...faults);
   const verdicts = new Set<string>();
@@ -287,7 +289,7 @@ it.each([
     wait(0.002);
     const claim = claimsOf(frame()).find(({ type }) => type === 'overwritten');
     if (claim === undefined) continue;
-    expect(page()).toContain('It will overwrite the entry on n3.');
+    expect(page()).toContain('overwrites uncommitted entries: on n3');
     verdicts.add(testClaim(run, claim, createPrng(1, 'claims')).type);
   }
   expect([...verdicts]).toEqual(isPredicted ? ['true'] : []);
@@ -325,7 +327,7 @@ it('speaks of no other members when the only one is blocked in fsync', () => {
   const { fault, put, page } = cluster(1);
   fault('disk 1 stall');
   put(1);
-  expect(page()).toContain('A majority is 1 of 1, but n1’s disk is stalled.');
+  expect(page()).toContain('No majority: n1’s disk is stalled.');
 });
 
 it('does not say that a member applies a committed entry that its stalled disk lacks', () => {
@@ -334,37 +336,30 @@ it('does not say that a member applies a committed entry that its stalled disk l
   put(1);
   wait(2);
   expect(frame().members.map(({ commitIndex, appliedIndex }) => commitIndex - appliedIndex)).toEqual([0, 0, 1]);
-  expect(page()).toContain('applied on 2 of 3');
+  expect(page()).toContain('n3 has old data');
+  expect(isSettled(frame())).toBe(true);
 });
 
 const LED_BY_N1 = { electionTimeouts: { 1: [10], 2: [14], 3: [17] } };
+const outcomesOf = (frame: Frame) => frame.calls.map((call) => pendingWriteOutcomeOf(frame, call));
 
 it('does not call a write lost while it waits for a leader', () => {
-  const { fault, put, wait, page, frame } = cluster(3, LED_BY_N1);
+  const { fault, put, wait, frame } = cluster(3, LED_BY_N1);
   fault('cut 1-3');
   wait(3);
   put(3);
-  expect(page()).toContain('The write may still be committed or lost.');
+  expect(outcomesOf(frame())).toEqual(['open']);
   fault('heal');
   wait(0.5);
   expect(frame().members.map(({ commitIndex }) => commitIndex)).toEqual([9, 9, 9]);
 });
 
-it('says that a write waits for a quorum only if it is not lost', () => {
-  const { fault, put, page } = cluster(3, LED_BY_N1);
-  fault('stop 2', 'cut 1-3');
-  put(3);
-  expect(page()).not.toContain('waits until');
-  put(1);
-  expect(page()).toContain('put a 2 waits until n1 is part of a quorum');
-});
-
 it('gives no interval of zero for heartbeats that a resumed member has just read', () => {
-  const { fault, wait, page } = cluster(3, LED_BY_N1);
+  const { fault, wait, frame } = cluster(3, LED_BY_N1);
   fault('pause 2', 'stop 3');
   wait(5);
   fault('resume 2');
-  expect(page()).toContain('it had heard from leader n1 within the last 0.1 s.');
+  expect(pageSentences(frame(), ['refusal']).join()).toContain('it had heard from leader n1 within the last 0.1 s.');
 });
 
 it('labels the group of each leader as committing when half is a quorum', () => {
@@ -383,11 +378,11 @@ it('says that a leader has removed itself', () => {
 });
 
 it('calls a write lost that waits for a leader at a removed member', () => {
-  const { run, fault, put, wait, page } = cluster(3, LED_BY_N1);
+  const { run, fault, put, wait, frame } = cluster(3, LED_BY_N1);
   wait(5);
   fault('isolate 3');
   actInline(run, askAt(1, 9, { type: 'memberRemove', id: memberOf(run.kernel, 3).id }));
   wait(3);
   put(3);
-  expect(page()).toContain('The write can no longer be committed.');
+  expect(outcomesOf(frame()).at(-1)).toBe('lost');
 });

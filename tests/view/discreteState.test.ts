@@ -24,7 +24,6 @@ import {
   logGrid,
   nowOf,
   phaseRowOf,
-  quorumStatusOf,
   recoveryOf,
 } from '../../src/view/index.ts';
 import { cutOffLeaderOf } from '../../src/view/speed/cutOffLeader.ts';
@@ -35,7 +34,6 @@ import { pageSentences } from './pageSentences.tsx';
 const SELECTORS: Record<string, (frame: Frame) => unknown> = {
   headline: (frame) => explain(frame, { exampleCalls: 0 }),
   key: (frame) => keyInQuestion(frame, false),
-  quorumCard: quorumStatusOf,
   now: (frame) => [nowOf(frame), recoveryOf(frame)],
   log: (frame) => [logGrid(frame, { columns: 4, last: undefined }), followedRange(frame, 3)],
   data: (frame) => dataTable(frame, 3, 'x'),

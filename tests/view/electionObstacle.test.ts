@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { createPrng } from '../../src/base/index.ts';
 import { testClaim } from '../../src/cli/sim/claims/experiments.ts';
 import { diagnoseHint } from '../../src/console/index.ts';
+import { electionObstacle } from '../../src/i18n/en/diagnoses.ts';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { electionObstacle as inChinese, noMajority } from '../../src/i18n/zh/diagnoses.ts';
 import {
@@ -54,7 +55,7 @@ const CRASH: Fault = { type: 'crash', member: 1 };
 
 function verdict(frame: Frame): string | undefined {
   const obstacle = electionObstacleOf(frame);
-  const sentence = obstacle && ENGLISH.diagnoses.electionObstacle(obstacle, false).replaceAll('\u00a0', ' ');
+  const sentence = obstacle && electionObstacle(obstacle, false).replaceAll('\u00a0', ' ');
   return obstacle && `${obstacle.claims.length > 0 ? 'certain' : 'fact'}: ${sentence}`;
 }
 
@@ -157,13 +158,11 @@ test('no leader is elected if only the old leader knew of the promotion', () => 
 test.each([
   ['an old log', oldLog, 'Start n1, or heal the cut links.', 'heal the cut links'],
   ['slow links', () => slowLinks(1200), 'Undo “1200 ms latency on all links”.', 'undo “1200'],
-])('the card, Why? and the hint agree on %s, and name a repair that works', (_, build, repair, repairInHint) => {
+])('Why? and the hint agree on %s, and name a repair that works', (_, build, repair, repairInHint) => {
   const cluster = build();
   const frame = cluster.play(5100, putAt(2, 9, 'b', '1'));
   const plain = (text: unknown) => String(text).replaceAll('\u00a0', ' ');
   const advice = `${verdict(frame)?.replace('certain: ', '')} ${repair}`;
-  const card = pageSentences(frame, ['needed']).map(([, sentence]) => plain(sentence));
-  expect(card.join(' ')).toBe(`No leader can be elected ${advice}`);
   for (const type of ['noElection', 'noLeader', 'quorum', 'role', 'call'] as const)
     expect(why(cluster, { type, member: 2, call: 9 }).join(' ')).toContain(advice);
   expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To fix this, ${repairInHint}`));

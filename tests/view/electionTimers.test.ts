@@ -10,7 +10,6 @@ import {
   leaderHeardByOthers,
   type MemberFrame,
   memberWithNewestLog,
-  quorumStatusOf,
   splitVoteCandidates,
 } from '../../src/view/index.ts';
 import { frameOf, memberOf, quietFrame } from './buildFrame.ts';
@@ -63,15 +62,8 @@ describe('a lone candidate is ignored', () => {
 test('a timer with a pending timeout action expires first', () => {
   const members = [1, 2, 3].map((ordinal) => memberOf(ordinal, '1', 1, { leader: 0, timerAt: 900_000 + ordinal }));
   const frame = frameOf(members, { time: 500_000 });
-  const summaryOf = (shown: Frame) => [explain(shown).why, quorumStatusOf(shown)];
-  expect(summaryOf(frame)).toMatchObject([
-    { type: 'firstTimer', member: 'n1' },
-    { type: 'condition', why: { member: 'n1' } },
-  ]);
+  expect(explain(frame).why).toMatchObject({ type: 'firstTimer', member: 'n1' });
   const due = frameAfter(frame, [{ type: 'electionTimeout', members: [3] }]);
-  expect(summaryOf(due)).toMatchObject([
-    { type: 'firstTimer', member: 'n3' },
-    { type: 'condition', why: { member: 'n3' } },
-  ]);
+  expect(explain(due).why).toMatchObject({ type: 'firstTimer', member: 'n3' });
   expect(frameAfter(frame, [])).toBe(frame);
 });

@@ -1,5 +1,5 @@
 /**
- * At thousands of moments of random runs, the facts of the headline and the quorum card are those of the real members, and every
+ * At thousands of moments of random runs, the facts of the headline and Now are those of the real members, and every
  * sentence of the page can be formatted in both languages. The Chinese ones are prose.
  *
  * @module-tag long
@@ -57,7 +57,6 @@ it('the facts are true, no sentence has a missing value, and Chinese is prose', 
 
 it.each<readonly [string, (member: MemberFrame) => Partial<MemberFrame>]>([
   ['term', ({ term }) => ({ term: term + 1 })],
-  ['commit index', ({ commitIndex }) => ({ commitIndex: commitIndex - 1 })],
   ['health', ({ role, health }) => ({ health: role === 'leader' ? 'stopped' : health })],
 ])('a frame with a wrong %s is caught', (_, change) => {
   const corrupt = (frame: Frame) => ({ ...frame, members: frame.members.map((member) => ({ ...member, ...change(member) })) });

@@ -1,5 +1,5 @@
 /**
- * Compares the plain facts in the data of the headline and the quorum card with the real members. Predictions are tested by
+ * Compares the plain facts in the data of the headline and Now with the real members. Predictions are tested by
  * `sim --claims`.
  */
 import { deepEqual } from '../../src/base/index.ts';
@@ -7,14 +7,8 @@ import type { Moment } from '../../src/cli/sim/claims/moments.ts';
 import { raftFirstIndex, raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import { tickIntervalOf } from '../../src/engine/server/index.ts';
 import { type InlineRun, machineOf } from '../../src/sim/index.ts';
-import {
-  type ClusterActivity,
-  explain,
-  type LeaderStatus,
-  type QuorumStatusData,
-  quorumStatusOf,
-  type Rationale,
-} from '../../src/view/index.ts';
+import { type ClusterActivity, explain, type LeaderStatus, type Rationale } from '../../src/view/index.ts';
+import { type LogConflict, logConflictOf } from '../../src/view/selectors/logConflict.ts';
 
 type Cluster = ReturnType<typeof clusterOf>;
 type Checks<Data extends { readonly type: string }> = {
@@ -43,11 +37,9 @@ function clusterOf({ kernel, hosts }: InlineRun) {
     machineOf: (name: string) => machineOf(kernel.machines, ordinalOf(name)),
     /** The latest configuration; undefined if no running member has applied it. */
     config: newest?.member.raft.tracker.config,
-    appliedIndexOf: (name: string) => hosts.get(ordinalOf(name))?.member.appliedIndex ?? 0,
     isDown: (name: string) => raftOf(name) === undefined,
     isPaused: (name: string) => slotOf(name)?.isPaused === true,
     leads: (name: string, term?: number) => has(name, (raft) => raft.role === 'StateLeader' && raft.term === (term ?? raft.term)),
-    campaigns: (name: string, term: number) => has(name, (raft) => raft.role === 'StateCandidate' && raft.term === term),
     /** Of each leader, by its own clock; µs. */
     heartbeatIntervals: () =>
       [...hosts].flatMap(([ordinal, { member }]) =>
@@ -93,54 +85,28 @@ const RATIONALE: Checks<Rationale> = {
   snapshot: ({ leader, compacted }, { has }) => has(leader, (raft) => raftFirstIndex(raft) === compacted + 1),
 };
 
-const QUORUM_STATUS: Checks<QuorumStatusData> = {
-  idle: ({ leader, term, index }, { leads, has }) => leads(leader, term) && has(leader, ({ log }) => log.committed >= index),
-  commit: ({ leader, term, entry, voterLists }, { leads, has, slotOf }) =>
-    leads(leader, term) &&
-    has(leader, (raft) => raftTermAt(raft, entry.index) === entry.term && raft.log.committed < entry.index) &&
-    voterLists
-      .flat()
-      .every(
-        ({ name, state }) =>
-          state !== 'counted' ||
-          has(leader, ({ tracker }) =>
-            tracker.progress.some(({ id, matchIndex }) => id === slotOf(name)?.id && matchIndex >= entry.index),
-          ),
-      ),
-  commitPropagation: ({ leader, term, entry, voters }, { leads, has, appliedIndexOf }) =>
-    leads(leader, term) &&
-    has(leader, ({ log }) => log.committed >= entry.index) &&
-    voters.every(({ name, state }) => state !== 'applied' || appliedIndexOf(name) >= entry.index),
-  votes: ({ candidate, term, isPreVote, tally }, { campaigns, votesOf }) =>
-    (isPreVote || campaigns(candidate, term)) && tally.members.length === votesOf(candidate),
-  splitVote: ({ tally: { term }, voters }, { has, slotOf }) =>
-    voters.every(
-      ({ name, state, vote }) => state !== 'other' || has(name, (raft) => raft.term > term || raft.vote === slotOf(vote)?.id),
-    ),
-  noQuorum: ({ remedies }, { isDown, isPaused }) =>
-    remedies.flatMap(({ starts }) => starts).every(({ members }) => members.every((name) => isDown(name) || isPaused(name))),
-  catchUp: ({ leader, target, snapshot }, { has }) =>
-    has(leader, (raft) => raft.log.committed === target && (!snapshot || raftFirstIndex(raft) === snapshot.compacted + 1)),
-  logConflict: ({ index, entries }, { has, isDown }) =>
-    entries.every(({ entry, holders }) =>
-      holders.every(
-        (name) => isDown(name) || has(name, (raft) => index < raftFirstIndex(raft) || raftTermAt(raft, index) === entry.term),
+const NOW: Checks<LogConflict & { readonly type: 'conflict' }> = {
+  conflict: ({ index, terms }, { has, isDown }) =>
+    terms.length > 1 &&
+    terms.every(({ term, members }) =>
+      members.every(
+        (name) => isDown(name) || has(name, (raft) => index < raftFirstIndex(raft) || raftTermAt(raft, index) === term),
       ),
     ),
 };
 
-const CHECKS = { leaderStatus: LEADER_STATUS, activity: ACTIVITY, why: RATIONALE, card: QUORUM_STATUS };
+const CHECKS = { leaderStatus: LEADER_STATUS, activity: ACTIVITY, why: RATIONALE, now: NOW };
 
-/** The names of the checks, such as `card.idle`. */
+/** The names of the checks, such as `why.idle`. */
 export const FACT_CHECKS = Object.entries(CHECKS).flatMap(([part, checks]) => Object.keys(checks).map((type) => `${part}.${type}`));
 
 /** The checks that apply to the moment, each with its data and result. */
 export function checkFacts(
   { run, frame }: Moment,
   { leaderStatus, activity, why } = explain(frame),
-  hasCard = true,
 ): readonly { readonly name: string; readonly data: object; readonly holds: boolean }[] {
   const cluster = clusterOf(run);
+  const conflict = logConflictOf(frame);
   const check = <Data extends { readonly type: string }>(
     part: keyof typeof CHECKS,
     checks: Checks<Data>,
@@ -154,7 +120,7 @@ export function checkFacts(
     ...check('leaderStatus', LEADER_STATUS, leaderStatus),
     ...check('activity', ACTIVITY, activity),
     ...check('why', RATIONALE, why),
-    ...check('card', QUORUM_STATUS, hasCard ? quorumStatusOf(frame) : undefined),
+    ...check('now', NOW, conflict && { type: 'conflict', ...conflict }),
   ];
 }
 

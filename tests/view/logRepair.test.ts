@@ -26,17 +26,6 @@ describe('Figure 7', () => {
       'Entries of n4, n5, n6 and n7 conflict with the leader’s. n1 overwrites uncommitted entries: on n7 from index 4, on n6 from 6, on n4 and n5 from 11.',
     );
   });
-
-  it('does not call an entry open if no member without it can be elected', () => {
-    const card = textOf(frameOf([memberOf(1, '1 1 1 4 4 5 5 6 6 6', 3), ...followers]), 'needed');
-    expect(card).toContain('term 2: on 1 disk. No member that has it can be elected');
-    expect(card).toContain('term 4: on 6 disks. Every member that can be elected has it.');
-  });
-
-  it('calls both entries open while a holder of either can be elected', () => {
-    const frame = frameOf(['1 2', '1 2', '1 3'].map((terms, i) => memberOf(i + 1, terms, 1)));
-    expect(textOf(frame, 'needed').match(/The next leader may keep it or overwrite it/g)).toHaveLength(2);
-  });
 });
 
 describe('a snapshot', () => {
@@ -59,7 +48,6 @@ describe('a snapshot', () => {
     expect(textOf(frameWith(late), 'statement')).toContain('n1 compacted entries up to 4, so n3 needs a snapshot.');
     const sent = frameWith(late, [flightOf({ kind: 'snapshot', index: 8 })]);
     expect(textOf(sent, 'statement')).toContain('so it sends n3 a snapshot at entry 8.');
-    expect(textOf(sent, 'needed')).toContain('so it sends n3 a snapshot at entry 8.');
     expect(textOf(frameWith(compactedMember(3, 8)), 'statement')).not.toMatch(/snapshot|catching up/);
   });
 

@@ -16,8 +16,10 @@ import {
   PRESET_FIELDS,
   SECOND,
 } from '../../src/sim/index.ts';
-import { answerWhy, nextStep, previousStep, quorumStatusOf, type WhySubject } from '../../src/view/index.ts';
+import { explainElection } from '../../src/view/explain/election.ts';
+import { answerWhy, explain, modelOf, nextStep, previousStep, toleranceOf, type WhySubject } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
+import { headlineText } from './headlineText.ts';
 import { observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
@@ -37,9 +39,11 @@ function scene(members: number, seed: number, preset: keyof typeof PRESET_FIELDS
       ({ frame } = advance(run.kernel.now + ms * MILLISECOND));
     },
     page: (messages = ENGLISH) =>
-      pageSentences(frame, ['statement', 'needed'], messages)
+      pageSentences(frame, ['statement', 'now'], messages)
         .map(([, sentence]) => sentence)
         .join(' '),
+    /** The headline while it speaks of the election. */
+    election: (messages = ENGLISH) => headlineText({ ...explain(frame), ...explainElection(frame) }, messages),
     why: (subject: WhySubject, texts = TEXTS.en) =>
       answerWhy(sourceOf({ run }), run.kernel.now, subject, true)
         ?.statements.map((each) => `${texts.explanation(each)} [${each.rule?.source}]`)
@@ -57,24 +61,20 @@ const dropNext = (message: LinkMessageType, from: number, to: number): Action =>
 });
 
 test.each([
-  [dropNext('MsgVoteResp', 2, 1), 'The vote of n2 for n1 was lost.', 'n2 投给 n1 的票在途中丢失了', 'grantLost'],
-  [dropNext('MsgVote', 1, 2), 'The vote request from n1 to n2 was lost.', 'n1 发给 n2 的投票请求丢失了', 'requestLost'],
-  [cut([2, 1]), 'No majority: no member reaches 2 of 3.', '找不出 2 个能互相连通的', undefined],
-])('a campaign names its lost message after %j', (fault, english, chinese, state) => {
-  const { play, page, why, frame } = scene(3, 11);
+  [dropNext('MsgVoteResp', 2, 1), 'The vote of n2 for n1 was lost.', 'n2 投给 n1 的票在途中丢失了'],
+  [dropNext('MsgVote', 1, 2), 'The vote request from n1 to n2 was lost.', 'n1 发给 n2 的投票请求丢失了'],
+])('a campaign names its lost message after %j', (fault, english, chinese) => {
+  const { play, election, why } = scene(3, 11);
   play(500, fault, crash(3), timeout(1));
-  expect(page()).toContain(english);
-  expect(page(zh)).toContain(chinese);
+  expect(election()).toContain(english);
+  expect(election(zh)).toContain(chinese);
   expect(why({ type: 'role', member: 1 })).toMatch(/to n[12] was lost/);
-  expect(quorumStatusOf(frame())).toMatchObject(
-    state ? { completes: 'no', voterLists: [[{}, { state }, {}]] } : { type: 'noQuorum' },
-  );
   play(1, timeout(1));
-  expect(page()).not.toContain('was lost');
+  expect(election()).not.toContain('was lost');
 });
 
 test('a lost pre-vote is named until the next round', () => {
-  const { play, page, frame } = scene(3, 11, 'etcd');
+  const { play, election, frame } = scene(3, 11, 'etcd');
   const leader = frame().lastLeader;
   const [a = 0, b = 0] = [1, 2, 3].filter((member) => member !== leader);
   play(3000, crash(leader), cut([a, b], [b, a]));
@@ -91,9 +91,9 @@ test('a lost pre-vote is named until the next round', () => {
     dropNext('MsgPreVoteResp', b, a),
     timeout(a),
   );
-  expect(page()).toContain(`The pre-vote of n${b} for n${a} was lost.`);
+  expect(election()).toContain(`The pre-vote of n${b} for n${a} was lost.`);
   play(1, timeout(a));
-  expect(page()).not.toContain('was lost');
+  expect(election()).not.toContain('was lost');
 });
 
 test.each([
@@ -105,18 +105,6 @@ test.each([
   expect(why({ type: 'call', call: 1 })).toMatch(sentence);
   expect(why({ type: 'call', call: 1 })).not.toContain('n2 was lost');
   expect(why({ type: 'call', call: 1 }, TEXTS.zh)).toContain('丢');
-});
-
-test.each([
-  ['every disk', cut([1, 2], [3, 2])],
-  ['a majority', cut([1, 2], [3, 2], [2, 3])],
-])('no election can lose an unacknowledged write that is on %s', (_, fault) => {
-  const { play, page } = scene(3, 15);
-  play(5, fault, putAt(2, 1, 'a', '1'));
-  expect(page()).toContain('may still be committed or lost');
-  play(100);
-  expect(page()).toContain('No election can lose the write, but it commits only after');
-  expect(page(zh)).toContain('都不会丢失，但要等');
 });
 
 test.each([2, 3])('ignoring an old leader is called a departure from Figure 2, with n%i cut from it', (other) => {
@@ -165,10 +153,10 @@ test.each<Action>([
   },
   { type: 'loss', links: [[2, 3]], percent: 10 },
 ])('a bare quorum has no fault tolerance, also with $type', (fault) => {
-  const { play, page } = scene(4, 43, 'etcd');
+  const { play, frame } = scene(4, 43, 'etcd');
   play(8000, crash(1), fault);
-  expect(page()).toMatch(/No fault tolerance\. The quorum is lost if n2, n3 or n4 fails/);
-  expect(page(zh)).toContain('n2、n3、n4 中有一个出故障');
+  const tolerance = toleranceOf(modelOf(frame()));
+  expect(tolerance).toMatchObject({ tolerated: 0, critical: [{ name: 'n2' }, { name: 'n3' }, { name: 'n4' }] });
 });
 
 test.each([3, 5])('a candidate among %i saves its own vote before it counts', (members) => {
@@ -176,7 +164,7 @@ test.each([3, 5])('a candidate among %i saves its own vote before it counts', (m
   play(1, timeout((frame().lastLeader % members) + 1));
   expect(pageSentences(frame(), ['stage']).join()).toContain('saving its vote');
   expect(pageSentences(frame(), ['stage'], zh).join()).toContain('自己的票落盘中');
-  expect(page()).toContain('Its own vote counts once it is on disk.');
+  expect(page()).toContain('is saving its own.');
   play(3);
   const needed = Math.floor(members / 2) + 1;
   expect(pageSentences(frame(), ['stage']).join()).toContain(`1 vote, needs ${needed}`);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { followRun } from '../../src/cli/sim/claims/moments.ts';
 import { type Action, actInline, createInlineRun, freshScenario, SECOND } from '../../src/sim/index.ts';
-import { appliedValue, type Frame, logGrid, lostWriteOf, quorumStatusOf, resultOf } from '../../src/view/index.ts';
+import { appliedValue, type Frame, logGrid, lostWriteOf, nowOf, resultOf } from '../../src/view/index.ts';
 import { putAt } from './observedRun.ts';
 
 /** Puts `old` on all three members, and `new` on all but n2. Then all are down. */
@@ -74,14 +74,12 @@ describe.each([
   });
 });
 
-test('the card says which of two entries was lost', () => {
+test('Now states the loss, and the conflict that remains of it', () => {
   const { play } = afterWriteWithoutN2(3);
   play({ type: 'wipe', member: 1 });
-  expect(quorumStatusOf(play(...START_WITHOUT_N3))).toMatchObject({
-    entries: [
-      { entry: { value: 'new' }, fate: 'replaced', wasCommitted: true, claims: [] },
-      { entry: { kind: 'noop' }, fate: 'committed', holders: ['n1', 'n2'] },
-    ],
+  expect(nowOf(play(...START_WITHOUT_N3))).toMatchObject({
+    writes: 'lost',
+    conflict: { terms: [{ members: ['n3'] }, { members: ['n1', 'n2'] }] },
   });
 });
 

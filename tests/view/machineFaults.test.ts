@@ -30,12 +30,11 @@ const textOf = (frame: Frame, place: Parameters<typeof pageSentences>[1] = ['sta
     .join(' ')
     .replaceAll('\u00a0', ' ');
 
-test('a blocked leader is named in the headline, the quorum card, the hint and the Why sentence', () => {
+test('a blocked leader is named in the headline, the hint and the Why sentence', () => {
   const { run, at } = sceneOf(stall(1), putAt(1, 1, 'a', '1'));
   const frame = at(500);
   expect(textOf(frame)).toContain(`${waitingStatement('put')} n1 waits for a stalled fsync`);
   expect(textOf({ ...frame, calls: [] })).toContain('Leader n1 is blocked by its disk.');
-  expect(textOf(frame, ['needed'])).toContain('n1 is blocked in fsync.');
   expect(textOf(frame, ['hint'])).toContain('n1 was blocked in fsync.');
   expect(textOf(frame, ['log'])).toContain('in memory on n1, not yet persisted');
   expect(speedModeOf(frame)).toBe('wait');
@@ -50,7 +49,6 @@ test('blocked followers are not reported as down or cut off, and a restart ends 
   const { run, at } = sceneOf(stall(2), stall(3), stall(4), putAt(1, 1, 'a', '1'));
   const frame = at(300);
   expect(textOf(frame)).toContain('n2, n3 and n4 wait for a stalled fsync, which blocks Raft messages');
-  expect(textOf(frame, ['needed'])).toContain('but the disks of n2, n3 and n4 are stalled.');
   for (const action of [{ type: 'crash', member: 2 } as const, { type: 'restart', member: 2 } as const]) actInline(run, action);
   expect(textOf(at(301), ['statement', 'hint'])).not.toMatch(/n2, n3 and n4/);
 });

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { chunkPush, createChunks } from '../../src/base/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { roleName } from '../../src/ui/regions/console/endpoint/RoleGlyph.tsx';
+import { ackTallyOf } from '../../src/view/facts/tallies.ts';
 import {
   catchUp,
   explain,
@@ -10,13 +11,16 @@ import {
   freeSlot,
   leaderMarkOf,
   logGrid,
+  type MemberFrame,
   memberState,
   membershipStatusOf,
+  nowOf,
   presentOrdinals,
-  quorumStatusOf,
 } from '../../src/view/index.ts';
 import { frameOf, islandOf, memberOf, withChangeList } from './buildFrame.ts';
 
+// In these frames n1 leads, and has three entries.
+const tallyOfLastEntry = (frame: Frame) => ackTallyOf(frame, frame.members[0] as MemberFrame, 3);
 const learner = { isVoter: false, isLearner: true };
 const config = (voters: readonly number[], more: Partial<Frame['config']> = {}): Frame['config'] => ({
   index: 1,
@@ -40,16 +44,10 @@ it('counts only voters: a learner that has the entry does not count', () => {
     ],
     { config: config([1, 2, 3], { learners: [4] }), quorum: 2, islands: [islandOf('A', [1, 2, 3, 4], 3, 1)] },
   );
-  const fact = quorumStatusOf(frame);
-  expect(fact).toMatchObject({
-    type: 'commit',
-    tally: { counts: [{ needed: 2, have: 1 }] },
-    learners: [{ member: 4, state: 'counted' }],
-  });
+  expect(tallyOfLastEntry(frame)).toMatchObject({ counts: [{ needed: 2, have: 1 }] });
   // The learner's failure is irrelevant; one of the three voters may fail.
   const idle = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(quorumStatusOf(idle)).toMatchObject({ type: 'idle', members: 3, learners: 1, upToDate: 3, tolerated: 1 });
-  expect(fact.type === 'commit' && fact.voterLists.flat().map((voter) => voter.member)).toEqual([1, 2, 3]);
+  expect(explain(withChangeList(idle)).why).toMatchObject({ members: 3, learners: 1, tolerated: 1 });
 });
 
 it('checks both halves of a joint configuration, and names the one that lacks more', () => {
@@ -64,19 +62,14 @@ it('checks both halves of a joint configuration, and names the one that lacks mo
     ],
     { config: config([1, 4, 5], { votersOutgoing: [1, 2, 3] }), quorum: 2 },
   );
-  const fact = quorumStatusOf(frame);
-  expect(fact).toMatchObject({
-    type: 'commit',
-    tally: {
-      limiting: { side: 'new' },
-      counts: [
-        { side: 'old', needed: 2, have: 2 },
-        { side: 'new', needed: 2, have: 1 },
-      ],
-    },
+  expect(tallyOfLastEntry(frame)).toMatchObject({
+    limiting: { side: 'new' },
+    counts: [
+      { side: 'old', needed: 2, have: 2 },
+      { side: 'new', needed: 2, have: 1 },
+    ],
   });
   const quiet = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(quorumStatusOf(quiet)).toMatchObject({ type: 'joint' });
   expect(explain(withChangeList(quiet))).toMatchObject({ activity: { type: 'joint' }, why: { old: 2, new: 2 } });
 });
 
@@ -90,7 +83,7 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   expect(row?.cells.map((cell) => cell.compacted)).toEqual(['yes', 'yes', 'yes', 'last', 'no', 'no']);
   expect(row?.cells.map((cell) => cell.fill)).toEqual([undefined, undefined, undefined, undefined, 'applied', 'applied']);
   expect(catchUp(frame, late)).toBe('snapshot');
-  expect(quorumStatusOf(frame).type).not.toBe('logConflict');
+  expect(nowOf(frame).conflict).toBeUndefined();
   expect(explain(frame)).toMatchObject({
     activity: { type: 'fallsBehind', members: ['n2'] },
     why: { type: 'snapshot', compacted: 4, index: undefined },

@@ -23,7 +23,7 @@ function scene() {
     },
     leader: () => frame.lastLeader,
     page: () =>
-      pageSentences(frame, ['statement', 'needed', 'hint'])
+      pageSentences(frame, ['statement', 'now', 'hint'])
         .map(([, sentence]) => sentence)
         .join(' '),
     why: (subject: WhySubject) => answerWhy(sourceOf({ run }), run.kernel.now, subject, true),
@@ -60,8 +60,8 @@ test('a new leader does not know the log of a member that it has not heard from'
 });
 
 test.each<readonly [string, Action]>([
-  ['A quorum has to wait for an fsync.', { type: 'disk', member: 3, syncTime: 'stall' }],
-  ['Nothing new can be committed.', { type: 'disk', member: 1, syncTime: 'stall' }],
+  ['No majority: n2 waits for a slow disk.', { type: 'disk', member: 3, syncTime: 'stall' }],
+  ['No majority: the disks of n1 and n3 are stalled.', { type: 'disk', member: 1, syncTime: 'stall' }],
 ])('with a slow disk on n2 and stalled ones elsewhere: %s', (sentence, fault) => {
   const { play, page } = scene();
   play(

@@ -1,18 +1,14 @@
 /**
- * Collects every sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
+ * Collects every sentence that the page would show for a frame: the headline, Now, the accessibility tree
  * with its islands, member labels and menus, call labels, vote refusals, log cells and console hints.
  */
 
 import { renderToStaticMarkup } from 'react-dom/server';
-import { createStore } from 'zustand/vanilla';
 import { diagnoseHint, settledIndexOf, type UnknownOutcomeHint, withSettledIndex } from '../../src/console/index.ts';
-import { ENGLISH, formatHint, type Messages } from '../../src/i18n/index.ts';
-import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
+import { ENGLISH, formatHint, formatNow, type Messages } from '../../src/i18n/index.ts';
+import { MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { describeCallState } from '../../src/ui/core/format/describeCall.ts';
-import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
-import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
-import { quorumMessagesFor } from '../../src/ui/regions/quorum/unsafeMessages.ts';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
 import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/menus/menuItems.ts';
 import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
@@ -26,28 +22,16 @@ import {
   isPresent,
   logGrid,
   type MemberFrame,
-  quorumStatusOf,
+  nowOf,
   refusalsOf,
   toVoteRejection,
 } from '../../src/view/index.ts';
 import { headlineText } from './headlineText.ts';
 
-/** The only members that these components read. */
-const app = { selection: createStore(() => ({})), settings: createSettings(undefined) } as unknown as AppServices;
-
 /** The regions that show sentences. */
 const PLACES = {
   statement: (frame: Frame, messages: Messages) => sentencesOf(headlineText(explain(frame), messages)),
-  needed(frame: Frame, messages: Messages) {
-    const fact = quorumStatusOf(frame);
-    const quorum = quorumMessagesFor(messages, frame.unsafe, true);
-    const key = JSON.stringify([messages === ENGLISH, fact, frame.unsafe]);
-    const wording =
-      QUORUM_CARD_TEXTS.get(key) ??
-      quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} messages={{ ...messages, quorum }} />));
-    QUORUM_CARD_TEXTS.set(key, wording);
-    return wording;
-  },
+  now: (frame: Frame, messages: Messages) => formatNow(messages, nowOf(frame)),
   stage: (frame: Frame, messages: Messages) =>
     textsIn(renderToStaticMarkup(<StageTexts frame={frame} messages={messages} />), /<li[ >].*?<\/li>/g),
   call: (frame: Frame, messages: Messages) =>
@@ -78,19 +62,6 @@ export function pageSentences(
   messages = ENGLISH,
 ): readonly (readonly [Place, string])[] {
   return places.flatMap((place) => PLACES[place](frame, messages).map((sentence) => [place, sentence] as const));
-}
-
-/** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
-const QUORUM_CARD_TEXTS = new Map<string, readonly string[]>();
-
-export function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeof quorumStatusOf>; readonly messages: Messages }) {
-  return (
-    <AppProvider app={app}>
-      <MessagesProvider messages={messages}>
-        <FactCard fact={fact} messages={messages.quorum} />
-      </MessagesProvider>
-    </AppProvider>
-  );
 }
 
 function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messages: Messages }) {
@@ -151,13 +122,6 @@ function hintsAt(frame: Frame, messages: Messages, name: string): readonly strin
   const endpoints = [`${name}:2379`];
   const late = diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000 }, undefined);
   return sentencesOf(formatHint(messages, late));
-}
-
-/** In a log conflict, each entry's text stays in one piece, prefixed with the index. */
-function quorumCardTextsIn(markup: string): readonly string[] {
-  const texts = textsIn(markup, /<(?:p|h2)[ >].*?<\/(?:p|h2)>/g);
-  const [, index] = /^Log conflict at index (\d+)$/.exec(texts[0] ?? '') ?? [];
-  return index === undefined ? texts.flatMap(sentencesOf) : texts.slice(1).map((text) => `At ${index}: ${text}`);
 }
 
 function textsIn(markup: string, element: RegExp): readonly string[] {

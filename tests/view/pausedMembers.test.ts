@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
-import { diagnoseRequest, explain, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
-import { callOf, logOf, quietFrame, withChangeList } from './buildFrame.ts';
+import { diagnoseRequest, explain, type Frame, type MemberFrame } from '../../src/view/index.ts';
+import { callOf, quietFrame, withChangeList } from './buildFrame.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 function frameWithPaused(...paused: number[]): Frame {
@@ -11,21 +11,10 @@ function frameWithPaused(...paused: number[]): Frame {
   return { ...frame, time: 1_000_000, faults: { ...frame.faults, paused } };
 }
 
-const textOf = (frame: Frame) => pageSentences(withChangeList(frame), ['statement', 'needed']).map(([, sentence]) => sentence);
+const textOf = (frame: Frame) => pageSentences(withChangeList(frame), ['statement', 'now']).map(([, sentence]) => sentence);
 
-test('the headline and the quorum card', () => {
-  expect(textOf(frameWithPaused(2))).toEqual(
-    expect.arrayContaining(['n2 is paused, so it cannot respond.', 'put color red is waiting', 'Resume n2, or connect to n3.']),
-  );
-  expect(textOf({ ...frameWithPaused(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
-  expect(textOf(frameWithPaused(2, 3))).toContain('Resume n2 or n3.');
-});
-
-test('a voter’s row on the quorum card', () => {
-  const frame = { ...frameWithPaused(3), calls: [] };
-  const leader = { ...(frame.members[0] as MemberFrame), log: logOf('1 1 1 1') };
-  const status = quorumStatusOf({ ...frame, members: frame.members.with(0, leader) });
-  expect(JSON.stringify(status)).toContain('"name":"n3","state":"paused"');
+test('the headline', () => {
+  expect(textOf(frameWithPaused(2))).toContain('n2 is paused, so it cannot respond.');
 });
 
 test('the hint after a timeout', async () => {

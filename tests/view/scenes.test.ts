@@ -37,7 +37,7 @@ interface Scene {
   readonly places?: readonly Place[];
 }
 
-const HEADLINE_AND_CARD: readonly Place[] = ['statement', 'needed'];
+const HEADLINE_AND_NOW: readonly Place[] = ['statement', 'now'];
 
 /** The sentences shown, in order, without consecutive repeats. */
 function play({ places, ...scene }: Scene, ...timedActions: readonly TimedActions[]): readonly string[] {
@@ -54,30 +54,26 @@ function play({ places, ...scene }: Scene, ...timedActions: readonly TimedAction
   return sentences;
 }
 
-it('the loser of a PreVote may win the term, and the text follows the front runner', () => {
+it('the loser of a PreVote may win the term', () => {
   const sentences = play(
-    { seed: 11, until: 5_400, places: HEADLINE_AND_CARD },
+    { seed: 11, until: 5_400, places: HEADLINE_AND_NOW },
     [4_110, { type: 'crash', member: 1 }],
     [4_200, { type: 'electionTimeout', members: [2] }],
     [5_240, { type: 'electionTimeout', members: [2] }],
   );
-  const lost = sentences.indexOf('needed: n2 cannot get enough pre-votes.');
-  expect(lost).toBeGreaterThan(0);
-  expect(sentences.indexOf(electionOf('n2', 3))).toBeGreaterThan(lost);
-  expect(sentences).not.toContain('needed: n2 cannot win term 3.');
+  expect(sentences).toContain(electionOf('n2', 3));
 });
 
 it('the loser of a PreVote is not mentioned while another candidate collects the winning votes', () => {
-  const sentences = play({ seed: 7, until: 5_330, places: HEADLINE_AND_CARD }, [4_300, { type: 'crash', member: 3 }]);
-  const wins = sentences.indexOf('needed: PreVote: n5 needs 3 pre-votes');
-  expect(
-    sentences.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
-  ).toEqual([]);
+  const sentences = play({ seed: 7, until: 5_330, places: HEADLINE_AND_NOW }, [4_300, { type: 'crash', member: 3 }]);
+  const wins = sentences.findIndex((sentence) => /^statement: n5 /.test(sentence));
+  expect(wins).toBeGreaterThan(0);
+  expect(sentences.slice(wins).filter((sentence) => /^statement: .*(?:ignored|rejected|not elected)/.test(sentence))).toEqual([]);
   expect(sentences).toContain(electionOf('n5', 3));
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
-  const sentences = play({ seed: 11, until: 5_500, places: HEADLINE_AND_CARD }, [
+  const sentences = play({ seed: 11, until: 5_500, places: HEADLINE_AND_NOW }, [
     4_300,
     { type: 'crash', member: 1 },
     { type: 'electionTimeout', members: [2, 3, 4, 5] },
@@ -85,13 +81,13 @@ it('a split vote: no winner, the reason, and what comes next', () => {
   expect(sentences).toContain('statement: The votes are split: no one wins term 3.');
   expect(sentences).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
   expect(sentences).toContain('statement: n2 times out first.');
-  expect(sentences).toContain('needed: No candidate can win term 3.');
   expect(sentences).toContain(electionOf('n2', 4));
 });
 
 it('a write in the minority has the same fate in every region, even after its deadline', () => {
   const sentences = play({ seed: 7, until: 9_700 }, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
-  const committed = sentences.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
+  const committed = sentences.findIndex((sentence) => /^log: .*term 3, .*committed/.test(sentence));
+  expect(committed).toBeGreaterThan(0);
   const after = sentences.slice(committed);
   expect(after).toContain('hint: put color blue: The write is lost and will never commit.');
   expect(after.filter((sentence) => /knows no leader|may still be committed|was unknown/.test(sentence))).toEqual([]);
@@ -112,13 +108,6 @@ it('a write in the majority is described while the minority campaigns in vain', 
   expect(sentences.slice(elected).filter((sentence) => /^statement: .*pre-votes/.test(sentence))).toEqual([]);
   const inProgress = statementOf({ type: 'command', command: 'put', call: 4, phase: 'asked', completes: 'yes', claims: [] });
   expect(sentences.slice(elected)).toContain(`statement: ${inProgress}`);
-});
-
-it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
-  const sentences = play({ seed: 7, until: 4_200, stride: 1 });
-  const sent = sentences.indexOf('needed: n4 persisted it, and the ack is in flight.');
-  expect(sentences.slice(sent - 2, sent + 1)).toContain('needed: 1 more member must persist it.');
-  expect(sentences).toContain('needed: It needs 2 more acks.');
 });
 
 it('a retried call has waited since its first attempt', () => {

@@ -12,7 +12,7 @@ import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
 import { TEXTS } from './why/texts.ts';
 
-/** The headline, the quorum card, log repairs, and the answers about each new headline and the calls. */
+/** The headline, Now, refused votes, and the answers about each new headline and the calls. */
 async function textOf(name: UnsafeSwitch): Promise<string> {
   const { scenario, journal, end } = (await loadLabRun(name)).run;
   const advance = observe(createInlineRun(scenario, { journal }));
@@ -20,7 +20,7 @@ async function textOf(name: UnsafeSwitch): Promise<string> {
   for (let at = SECOND / 2; at < Math.min(end, 6 * SECOND); at += 10 * MILLISECOND) {
     const { run, frame } = advance(at);
     const known = sentences.size;
-    for (const [, sentence] of pageSentences(frame, ['statement', 'needed'])) sentences.add(sentence);
+    for (const [, sentence] of pageSentences(frame, ['statement', 'now', 'refusal'])) sentences.add(sentence);
     if (sentences.size === known) continue;
     const calls = frame.calls.map(({ id }) => ({ type: 'call', call: id }) as const);
     for (const subject of [headlineQuestion(frame, explain(frame), journal) ?? [], clusterQuestions(frame), calls].flat()) {

@@ -1,4 +1,4 @@
-/** The page under a background workload: speed, headline and quorum card stay stable, and the chart's samples are right. */
+/** The page under a background workload: speed, headline and Now stay stable, and the chart's samples are right. */
 import { expect, it } from 'vitest';
 import { faultsOfLine, parseFaultLine } from '../../src/runs/faults/text.ts';
 import {
@@ -20,14 +20,15 @@ import {
   createTimelineBuilder,
   explain,
   followedKey,
+  nowOf,
   project,
-  quorumStatusOf,
   record,
   STOP_WORKLOAD,
   speedModeOf,
   updateTimeline,
 } from '../../src/view/index.ts';
 import { restoreRecording } from '../../src/view/restoreRecording.ts';
+import { isSettled } from '../../src/view/selectors/pendingWork.ts';
 import { createViewCheckpoint, createViewCheckpointContext, updateViewCheckpoint } from '../../src/view/viewCheckpoint.ts';
 import { put } from '../sim/support.ts';
 
@@ -58,12 +59,11 @@ function recordRun() {
 
 const { run, recording, outputs, frames } = recordRun();
 
-it('keeps real time, one headline and one kind of card while the workload is served', () => {
+it('keeps real time, one headline and one Now while the workload is served', () => {
   const seen = new Set<string>();
   for (let time = 3.1 * SECOND; time < 5 * SECOND; time += 7 * MILLISECOND) {
     const frame = project(frames, time);
-    const status = quorumStatusOf(frame);
-    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), status.type === 'idle' && status.upToDate, frame.calls]));
+    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), isSettled(frame), nowOf(frame), frame.calls]));
   }
   expect([...seen]).toHaveLength(1);
   expect(speedModeOf(frames.frame)).toBe('wait');
@@ -73,7 +73,7 @@ it('follows the user’s own request, and shows the workload’s entries once th
   const frame = project(frames, 5 * SECOND + 15 * MILLISECOND);
   expect(speedModeOf(frame)).toBe('decide');
   expect(explain(frame).activity).toMatchObject({ command: 'put' });
-  expect(quorumStatusOf(project(frames, 6.6 * SECOND)).type).toBe('commit');
+  expect(isSettled(project(frames, 6.6 * SECOND))).toBe(false);
   expect(speedModeOf(frames.frame)).toBe('wait');
 });
 

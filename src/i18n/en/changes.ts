@@ -1,5 +1,6 @@
 /** The list of changes. Its changes have the sentences of the headline. */
-import { capitalized, listWithVerb } from './lists.ts';
+import type { Now } from '../../view/index.ts';
+import { capitalized, list, listWithVerb } from './lists.ts';
 
 export const changes = {
   title: 'What happened',
@@ -32,6 +33,8 @@ export const changes = {
       const more = isMore ? 'more ' : '';
       return count === 0 ? `one ${more}failure can stop it` : `any ${count} ${more}may fail`;
     },
+    conflict: ({ index, terms }: NonNullable<Now['conflict']>) =>
+      `conflict at index ${index}: ${terms.map(({ term, members }) => `term ${term} on ${list(members)}`).join('; ')}`,
     oldData: (members: readonly string[]) => `${listWithVerb(members, 'has', 'have')} old data`,
     removed: 'it is removed, and accepts no writes',
     leasesStopped: 'no lease expires without a leader',

@@ -163,7 +163,6 @@ export const diagnoses = {
   request: describeRequest,
   wordRequest,
   obstacle,
-  electionObstacle,
   noMajority,
   faults: ({ faults }: Diagnosis, isPast: boolean): string => {
     const { named, more } = nameFaults(actions, faults, MAX_NAMED_FAULTS);
@@ -186,15 +185,6 @@ export const diagnoses = {
     return isAtOnce
       ? `By the time the command ended, ${member} had a leader and a quorum. Retry.`
       : `By the time the command ended, ${member} could reach a quorum. Retry; it may take several attempts.`;
-  },
-  /** By the outcome of a write whose client still waits. */
-  pendingWrite: {
-    open: 'The write may still be committed or lost.',
-    safe: 'No election can lose the write.',
-    safeButBlocked: 'No election can lose the write, but it commits only after a repair or a new election.',
-    lost: 'The write can no longer be committed.',
-    committed: '',
-    none: '',
   },
   afterRead: 'A linearizable read depends on the leader and a quorum; get --consistency=s reads the member’s local store.',
 };

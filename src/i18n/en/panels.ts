@@ -31,7 +31,6 @@ export const panels = {
   /** Beside the headline. */
   why: 'Why?',
   whyTitle: 'Explain this in the inspector',
-  inspectVote: (name: string) => `Inspect ${name}’s vote`,
   close: (name: string) => `Close ${name}`,
   memberPicker: 'Member to inspect',
   followLeader: 'Current leader',

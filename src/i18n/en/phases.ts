@@ -30,5 +30,7 @@ export const phases = {
     needsBoth: 'needs both',
     sides: ['old', 'new'],
     committed: 'committed',
+    /** The label of the dots. `have` may exceed `needed`. */
+    dots: (have: number, needed: number) => `${have} so far, ${needed} needed`,
   },
 };

@@ -1,5 +1,5 @@
 /**
- * Says where a request without a response is. The headline, the clients' cards, the quorum card, the hints and Why? share these
+ * Says where a request without a response is. The headline, the clients' cards, the hints and Why? share these
  * words.
  */
 import type { RequestState } from '../../view/explainHeadline.ts';

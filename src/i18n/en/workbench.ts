@@ -1,6 +1,5 @@
 /** The desktop layout: the tabs of the views, and maximizing regions. */
 export const workbench = {
-  quorumCard: 'Quorum',
   store: 'Store',
   moreViews: (selected?: string) => (selected === undefined ? 'More views' : `${selected}, more views`),
   sequenceTab: 'Sequence',
@@ -11,8 +10,7 @@ export const workbench = {
   maximize: {
     stage: 'Maximize the cluster diagram',
     view: 'Maximize the view',
-    quorum: 'Maximize the quorum card',
-    changes: 'Maximize the list of changes',
+    quorum: 'Maximize the list of changes',
     panel: 'Maximize the panel',
     console: 'Maximize the console',
   },

@@ -200,7 +200,6 @@ export const diagnoses: typeof english = {
     const isStated = isWaiting && fact.type === 'fsync' && fact.blocked.join() === request.member;
     return isStated ? '' : `${obstacle(member, fact)}。`;
   },
-  electionObstacle,
   noMajority,
   faults,
   // Nothing stands between a cause and its repair, and a loss is not said after a fault that may not have caused it.
@@ -218,14 +217,6 @@ export const diagnoses: typeof english = {
     return isAtOnce
       ? `命令结束时集群有 Leader，${member} 也能连上多数派，可以重试。`
       : `命令结束时 ${member} 能连上多数派，可以重试，但可能要多试几次。`;
-  },
-  pendingWrite: {
-    open: '这次写入最终可能提交，也可能丢失。',
-    safe: '无论谁当选，这次写入都不会丢失。',
-    safeButBlocked: '无论谁当选，这次写入都不会丢失，但要等故障修复或重新选举后才能提交。',
-    lost: WRITE_LOST,
-    committed: '',
-    none: '',
   },
   afterRead: AFTER_READ,
 };

@@ -56,7 +56,6 @@ export { practice } from './practice.ts';
 export { procedures } from './procedures.ts';
 export { progress } from './progress.ts';
 export { questions } from './questions.ts';
-export { quorum } from './quorum.ts';
 export { recovery } from './recovery.ts';
 export { requestInspector } from './requestInspector.ts';
 export { results } from './results.ts';

@@ -30,7 +30,6 @@ export const panels: typeof english = {
   },
   why: '为什么？',
   whyTitle: '在检查器中查看原因',
-  inspectVote: (name) => `查看 ${name} 的投票`,
   close: (name) => `关闭“${name}”`,
   memberPicker: '要查看的节点',
   followLeader: '当前 Leader',

@@ -31,5 +31,6 @@ export const phases: typeof english = {
     needsBoth: '都需过半',
     sides: ['旧', '新'],
     committed: '已提交',
+    dots: (have, needed) => `需要 ${needed} 个，目前 ${have} 个`,
   },
 };

@@ -2,7 +2,6 @@
 import type { workbench as english } from '../en/workbench.ts';
 
 export const workbench: typeof english = {
-  quorumCard: '多数派',
   store: '存储',
   moreViews: (selected) => (selected === undefined ? '更多视图' : `${selected}，更多视图`),
   sequenceTab: '时序图',
@@ -13,8 +12,7 @@ export const workbench: typeof english = {
   maximize: {
     stage: '最大化集群图',
     view: '最大化当前视图',
-    quorum: '最大化多数派卡片',
-    changes: '最大化变化列表',
+    quorum: '最大化变化列表',
     panel: '最大化面板',
     console: '最大化终端',
   },

@@ -18,12 +18,11 @@ export function MaximizeButton({ region, isInCorner = false }: MaximizeButtonPro
   const messages = useMessages().workbench;
   const { arrangement } = useApp();
   const isMaximized = useArrangement((shown) => shown.maximized === region);
-  const name = useArrangement(({ hasChanges }) => (region === 'quorum' && hasChanges ? 'changes' : region));
   // The tabs and the console always have the button. Simple leaves out those in the corners of the picture.
   const isOffered = useDrawn().panels || !isInCorner;
   const { titleOf } = useKeyHints();
   if (!isOffered && !isMaximized) return undefined;
-  const label = isMaximized ? messages.restore : messages.maximize[name];
+  const label = isMaximized ? messages.restore : messages.maximize[region];
   return (
     <button
       type="button"

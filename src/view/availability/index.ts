@@ -13,10 +13,10 @@ export {
   stepsDown,
 } from './leadership.ts';
 export { canPersist, canRun, configOf, hasCut, statusOf } from './members.ts';
-export { blockingRule, carries, delivers, exchanges, isInFlight, type RaftRequest } from './messages.ts';
+export { carries, delivers, exchanges, isInFlight, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, HORIZON_WITHOUT_PRE_VOTE, type Model, modelAfter, modelOf } from './model.ts';
 export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
-export { campaignTerm, commitsEntry, isCounted, lostVoteOf, newerVoters, winsCampaign } from './progress.ts';
+export { campaignTerm, commitsEntry, isCounted, lostVoteOf, winsCampaign } from './progress.ts';
 export * from './reach.ts';
 export { type Remedy, remediesOf, type Starts } from './remedy.ts';
 export {

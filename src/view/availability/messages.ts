@@ -89,7 +89,7 @@ function linkAnswers(model: Model, from: number, to: number): readonly Answer[] 
 }
 
 /** The rule that lets no message of this type through. */
-export function blockingRule({ rules }: Model, type: LinkMessageType, from: number, to: number): MessageRule | undefined {
+function blockingRule({ rules }: Model, type: LinkMessageType, from: number, to: number): MessageRule | undefined {
   const blocks = (rule: MessageRule) =>
     rule.type === 'loss' ? rule.percent === 100 : (rule.type === 'drop' || rule.type === 'hold') && rule.message === type;
   return rules.find((rule) => blocks(rule) && hasLink(rule.links, from, to));

@@ -70,7 +70,7 @@ export function lostVoteOf(candidate: MemberFrame, { ordinal }: MemberFrame): Lo
 }
 
 /** The running voters that reject the candidate because of its log. Raft §5.4.1. */
-export function newerVoters(model: Model, candidate: MemberFrame): readonly MemberFrame[] {
+function newerVoters(model: Model, candidate: MemberFrame): readonly MemberFrame[] {
   const voters = groupOf(model, candidate).filter((member) => isVoterIn(configOf(model, candidate), member));
   return guarantees(model, 'upToDateCheck') ? voters.filter((voter) => hasNewerLog(voter, candidate)) : [];
 }

@@ -1,4 +1,4 @@
-/** Finds the smallest sets of repairs after which a request is served. The quorum card and the console's hints advise them. */
+/** Finds the smallest sets of repairs after which a request is served. The console's hints advise them. */
 import { memberName } from '../../base/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionDescription, ActiveFault } from '../frame/faultTypes.ts';

@@ -1,5 +1,5 @@
 /**
- * The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name.
+ * The diagnosis of a request that gets no response, for the console's hints. Members are identified by name.
  */
 
 import type { Remedy, WithClaims } from '../availability/index.ts';

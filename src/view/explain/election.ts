@@ -31,7 +31,7 @@ export function explainElection(frame: Frame, members = frame.members): Election
 }
 
 /** Names the rejection, the faults or the lost messages because of which a candidate cannot win. */
-export function explainFailingCampaign(frame: Frame, candidate: MemberFrame): Rationale | undefined {
+function explainFailingCampaign(frame: Frame, candidate: MemberFrame): Rationale | undefined {
   if (canSucceed(frame, candidate)) return explainUnelectable(frame, [candidate]);
   const refused = mainVoteRejection(frame, candidate);
   if (refused !== undefined) return { type: 'refused', refused };

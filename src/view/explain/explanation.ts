@@ -76,7 +76,7 @@ export type ClusterActivity =
 type Votes = VoterCount & { readonly candidate: string };
 
 /** Any `tolerated` of the `members` voters may fail. If none may, the loss of any of `critical` would prevent a leader. */
-export interface ToleranceCount extends WithClaims {
+interface ToleranceCount extends WithClaims {
   readonly members: number;
   readonly learners: number;
   readonly tolerated: number;

@@ -10,6 +10,7 @@ import { membershipStatusOf } from '../frame/membership.ts';
 import type { NetworkShape } from '../frame/networkShape.ts';
 import { type UnplacedMembers, unplacedMembersOf } from '../frame/unplacedMembers.ts';
 import { lockStatusOf } from '../selectors/lockStatus.ts';
+import { type LogConflict, logConflictOf } from '../selectors/logConflict.ts';
 import { lostWriteOf } from '../selectors/lostWrite.ts';
 import { complexNetworkOf } from '../selectors/statedNetwork.ts';
 import { ownerOf } from './changeRows.ts';
@@ -32,6 +33,7 @@ export interface Now {
   /** How many members may fail, or undefined if that is uncertain. `isMore` means that some have failed already. */
   readonly tolerance: (WithClaims & { readonly count: number; readonly isMore: boolean }) | undefined;
   readonly unplaced: UnplacedMembers;
+  readonly conflict: LogConflict | undefined;
   readonly oldData: readonly string[];
   /** These are the latest request that waits, and the first watch that is behind. The stage has a card for each of the others. */
   readonly clients: readonly { readonly activity: ClusterActivity; readonly owner: number | undefined }[];
@@ -71,6 +73,7 @@ export function nowOf(frame: Frame): Now {
         }
       : undefined,
     unplaced: unplacedMembersOf(frame),
+    conflict: logConflictOf(frame),
     oldData: frame.oldData.map(memberName),
     clients: clients.flatMap((activity) => (activity ? { activity, owner: ownerOf(frame, activity) } : [])),
     writes: lostWriteOf(frame) !== undefined ? 'lost' : isInQuestion && isSafe ? 'kept' : undefined,

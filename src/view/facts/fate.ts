@@ -4,9 +4,7 @@ import { guarantees } from '../availability/index.ts';
 import { entryText, entryTextOn } from '../frame/entryTexts.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import type { EntryText } from '../frame/logTypes.ts';
-import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
-import { votersOf } from '../frame/membership.ts';
-import { hasQuorum } from '../frame/quorum.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
 import { textsOn } from '../frame/tablesAt.ts';
 import { latestLeaderWithQuorum } from './leader.ts';
 
@@ -88,64 +86,16 @@ export function fateOfCall(frame: Frame, { id, member, term, index }: CallFrame)
   const entry = { term, index, call: id };
   const fate = fateOf(frame, entry, endpoint);
   if (fate !== 'open' || endpoint?.former !== undefined || !guarantees({ frame }, 'safety')) return fate;
-  return !frame.members.some((each) => holds(each, entry)) && outlookOf(frame, entry) === 'unelectable' ? 'doomed' : 'open';
-}
-
-/** Whether an entry of the latest cluster will be committed, and why. */
-export type EntryOutlook =
-  | 'committed'
-  /** Another entry is committed at its index. */
-  | 'replaced'
-  /** Every member that can be elected has it. */
-  | 'safe'
-  /** The leader that can commit has it, or lacks it. */
-  | 'onLeader'
-  | 'notOnLeader'
-  /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
-  | 'unelectable'
-  /** The next leader decides. */
-  | 'open';
-
-export function outlookOf(frame: Frame, entry: LogPosition): EntryOutlook {
-  const committed = committedTerm(frame, entry.index);
-  if (committed !== 0) return committed === entry.term ? 'committed' : 'replaced';
-  const leader = latestLeaderWithQuorum(frame);
-  if (leader !== undefined && !holds(leader, entry)) return 'notOnLeader';
-  const isHeld = leader !== undefined || frame.members.some((member) => holds(member, entry) && canStillWin(frame, member));
-  if (!isHeld && !frame.flights.some((flight) => mayCarry(flight, entry))) return 'unelectable';
-  if (guarantees({ frame }, 'safety') && isOnEveryElectable(frame, entry)) return 'safe';
-  return leader === undefined ? 'open' : 'onLeader';
+  if (committedTerm(frame, index) !== 0 || latestLeaderWithQuorum(frame) !== undefined) return 'open';
+  const hasCopy = frame.members.some((each) => holds(each, entry)) || frame.flights.some((flight) => mayCarry(flight, entry));
+  return hasCopy ? 'open' : 'doomed';
 }
 
 export function holds({ log }: Pick<MemberFrame, 'log'>, { term, index }: LogPosition): boolean {
   return logTerm(log, index) === term;
 }
 
-/** A holder counts as lacking the entry until it is on its disk, because a crash would lose it. Raft §5.4.1. */
-function isOnEveryElectable(frame: Frame, entry: LogPosition): boolean {
-  const { term, index } = entry;
-  return frame.members.every((member) => {
-    if (index < member.firstIndex || holds(member, entry))
-      return member.durableIndex >= index || !canStillWin(frame, member, member.durableIndex);
-    const isLaterLeader = member.role === 'leader' && member.term > term;
-    return !isLaterLeader && !canStillWin(frame, member) && !canStillWin(frame, member, member.durableIndex);
-  });
-}
-
 /** Whether an append in flight may carry the entry. Its sender may have stopped, but its recipient could still be elected. */
 function mayCarry({ kind, lostAt, index: last, count, term: sent }: Flight, { term, index }: LogPosition): boolean {
   return kind === 'append' && lostAt === undefined && sent >= term && last - count < index && index <= last;
-}
-
-/**
- * Whether a quorum would vote for it, judging by the logs. The voters' unsynced entries are ignored, because a crash can lose them.
- * Without Raft's safety, the logs rule out no voter.
- *
- * @param end last index of the member's log
- */
-function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)): boolean {
-  if (!member.isVoter) return false;
-  if (!guarantees({ frame }, 'safety')) return true;
-  const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex, end));
-  return hasQuorum(frame.config, voters);
 }

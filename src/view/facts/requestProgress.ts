@@ -1,4 +1,4 @@
-/** Decides what an open request waits for, and whether it is stuck. The headline, Now, the phases and the quorum card show this. */
+/** Decides what an open request waits for, and whether it is stuck. The headline, Now and the phases show this. */
 import {
   type Claim,
   canServe,

@@ -1,5 +1,5 @@
 /**
- * Finds why no member reaches a majority. The list of changes, the headline, the quorum card, the hints and Why? all use this
+ * Finds why no member reaches a majority. The list of changes, the headline, the hints and Why? all use this
  * answer.
  */
 

@@ -49,7 +49,7 @@ const ROUTINE_AGE = 250_000;
 
 /**
  * Whether the leader's entries from `first` to `last` are all recent writes of the workload. Some are always on their way, so the
- * headline and the quorum card pass over them until they are late.
+ * headline and the steps pass over them until they are late.
  */
 export function isRoutineTraffic(frame: Frame, leader: MemberFrame, first: number, last: number): boolean {
   for (let index = first; index <= last; index++) {

@@ -16,7 +16,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { votersOf } from '../frame/membership.ts';
 
 /** The state of one voter's vote for a candidate. */
-export type BallotState =
+type BallotState =
   /** The candidate's own vote. */
   | 'itself'
   | 'granted'

@@ -1,5 +1,5 @@
 /**
- * Detects the states of an unsafe run or a forced cluster that Raft rules out. The headline and the quorum status would misread
+ * Detects the states of an unsafe run or a forced cluster that Raft rules out. The headline and Now would misread
  * them.
  */
 

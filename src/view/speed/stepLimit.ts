@@ -1,6 +1,6 @@
 /** Chooses how far one step of a paused run advances. */
 import type { Frame } from '../frame/frame.ts';
-import { quorumStatusOf } from '../quorumStatus/index.ts';
+import { isSettled } from '../selectors/pendingWork.ts';
 import { hasNoPendingCall, speedModeOf } from './speedMode.ts';
 
 /** A step ends at the next row that matches `stop`, and no later than `until` (virtual µs). */
@@ -14,7 +14,7 @@ export interface StepLimit {
  * the heartbeats and their arrival.
  */
 export function stepLimitOf(frame: Frame): StepLimit {
-  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'idle' || quorumStatusOf(frame).type === 'idle');
+  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'idle' || isSettled(frame));
   if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
   const heartbeats = frame.flights.filter(
     (flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined && flight.course === undefined,

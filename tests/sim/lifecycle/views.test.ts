@@ -14,8 +14,8 @@ import {
   explain,
   type Frame,
   logEnd,
+  nowOf,
   project,
-  quorumStatusOf,
   record,
   recoveryOf,
 } from '../../../src/view/index.ts';
@@ -36,7 +36,7 @@ function expectTrueFrame(played: PlayedCase): void {
   const frameAt = framesOf(played);
   for (let time = 0; time < history.run.kernel.now; time += SECOND / 2) {
     explain(frameAt(time));
-    quorumStatusOf(frameAt(time));
+    nowOf(frameAt(time));
   }
   const frame = frameAt();
   for (const member of frame.members) {
@@ -163,6 +163,6 @@ test.each(seedsOf(2))('random steps of seed %i throw no exception', (seed) => {
   played.monitor.findings.violations;
   const frameAt = framesOf(played);
   for (let time = 0; time < played.history.run.kernel.now; time += SECOND / 4)
-    [explain, quorumStatusOf, recoveryOf].map((view) => view(frameAt(time)));
+    [explain, nowOf, recoveryOf].map((view) => view(frameAt(time)));
   expect(played.released.flatMap(({ thrown }) => thrown)).toEqual([]);
 });

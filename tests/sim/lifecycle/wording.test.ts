@@ -11,10 +11,9 @@ test('texts without the exit reason do not say that a member crashed', async () 
   const down = { health: 'stopped', ending: 'shutdown' } as const;
   const explanation = explain(frameOf([memberOf(1, '1', 1, { role: 'leader' }), memberOf(2, '1', 1), memberOf(3, '1', 1, down)]));
   for (const messages of [ENGLISH, await loadMessages('zh')]) {
-    const { log, quorum, chrome, storeDetails } = messages;
+    const { log, chrome, storeDetails } = messages;
     const texts = [
       log.down(stopLabelOf(memberOf(3, '1', 1, down))?.type),
-      quorum.propagation.stopped,
       chrome.roles.stopped,
       storeDetails.stopped('n3'),
       formatHeadline(messages, explanation).statement,

@@ -144,7 +144,7 @@ const VARIANTS: ActivityRow[] = [
 const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = [
   ['page', /Stale: client 2 read|n3 cannot reach the leader\.|n\d leads term \d/, 'status'],
   ['page', 'Stale: client 2 read', 'explanations'],
-  ['page', /n3 has old data|No fault tolerance/, 'explanations'],
+  ['page', 'n3 has old data', 'explanations'],
   ['changes', 'n3 has old data', 'explanations'],
   ['changes', 'Stale: client 2 read', 'outcomes'],
   ['page', 'B cannot commit', 'explanations'],
@@ -166,7 +166,7 @@ const SECRETS: [surface: string, secret: string | RegExp, ...facts: Fact[]][] = 
   ['time views', /stale/i, 'outcomes'],
   ['menus', ENGLISH.commands.compare, 'internals'],
   ['search', 'members/stop-n1', 'internals'],
-  ['image', 'No fault tolerance', 'explanations'],
+  ['image', 'n3 has old data', 'explanations'],
   ['image', 'cat (stale)', 'outcomes'],
   ['image', SWITCH, 'switches'],
 ];
@@ -197,7 +197,7 @@ function showPage(app: AppServices): () => Promise<string> {
   return show(app, <App app={app} messages={ENGLISH} />);
 }
 
-/** The log and the quorum card are drawn after the first paint, whenever that is. */
+/** The log and the list of changes are drawn after the first paint, whenever that is. */
 async function whenPainted(): Promise<void> {
   await new Promise<void>((resolve) => {
     function Probe(): undefined {
@@ -264,7 +264,7 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
 async function openActivity(steps: readonly Step[]): Promise<AppServices> {
   const app = await openCluster();
   for (const step of steps) await step(app);
-  // An activity's panel would take the place of the quorum card.
+  // An activity's panel would take the place of the list of changes.
   app.arrangement.dispatch({ type: 'closeAll' });
   return app;
 }

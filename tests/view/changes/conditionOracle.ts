@@ -110,6 +110,7 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
     statesLostMajority: !isCountable(instant) || after.hasMajority !== /No majority/.test(text),
     tolerance: now.tolerance === undefined || !isCountable(instant) || now.tolerance.count <= spare,
     unplaced: !isCountable(instant) || now.unplaced.voters === after.voters.filter((ordinal) => ordinal === 0).length,
+    conflict: true, // `../facts.ts` checks it.
     oldData: !past.isSafe || now.oldData.every((name) => (past.appliedBy[ordinalOf(name)] ?? 0) < highestApplied(instant)),
     clients: now.clients.every(
       ({ activity, owner }) => checkActivity(activity, instant) === true && isOwner(owner, activity, instant),

@@ -33,7 +33,7 @@ export function watchDisplay(page: Run, languages: readonly Messages[], report: 
       movesOn: event === undefined || event.id === previous?.event?.id || event.id > newestEvent,
     });
     newestEvent = Math.max(newestEvent, event?.id ?? 0);
-    for (const { name, data, holds } of checkFacts({ run: instant.run, frame }, headline, false)) report(name, data, { holds });
+    for (const { name, data, holds } of checkFacts({ run: instant.run, frame }, headline)) report(name, data, { holds });
     report('Now', [nowText, now], checkNow(now, nowText, instant));
     for (const card of cardViews(page)) report('card', card, checkCard(card, instant));
     if (rows !== previous?.rows)

@@ -39,7 +39,7 @@ export function cluster(members = 3, more: Partial<Scenario> = {}) {
     frame: () => frame,
     ask: (member: number, request: Parameters<typeof askAt>[2]) => act(askAt(member, ++calls, request)),
     page: (messages = ENGLISH) =>
-      pageSentences(frame, ['statement', 'needed'], messages)
+      pageSentences(frame, ['statement', 'now'], messages)
         .map(([, sentence]) => sentence)
         .join(' '),
     fault(...lines: string[]) {

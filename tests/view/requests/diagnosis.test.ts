@@ -1,4 +1,4 @@
-/** What the hint, the headline and the quorum card say about a request that gets no response, in real runs. */
+/** What the hint, the headline and Now say about a request that gets no response, in real runs. */
 import { beforeAll, expect, it } from 'vitest';
 import { rangeRequest } from '../../../src/console/program/defaultRequests.ts';
 import { loadMessages, type Messages } from '../../../src/i18n/index.ts';
@@ -47,7 +47,6 @@ it('a put that was forwarded to a paused leader is not sent to the next one', ()
   fault('pause 3');
   put(1);
   wait(2.5);
-  expect(page()).toContain('n1 forwarded the request to n3, which is paused. It is not resent.');
   expect(page()).not.toContain('forwards');
   wait(2.5);
   expect(hintOf(deadline(1))).toMatch(/^n1 forwarded the request to n3, which was paused\..* Retry\. The outcome .* unknown/);

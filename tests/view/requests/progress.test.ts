@@ -9,7 +9,7 @@ import { testClaim } from '../../../src/cli/sim/claims/experiments.ts';
 import { rangeRequest } from '../../../src/console/program/defaultRequests.ts';
 import { loadMessages, type Messages } from '../../../src/i18n/index.ts';
 import { type Action, actInline } from '../../../src/sim/index.ts';
-import { type Claim, claimsOf, explain, isAvailable, modelOf, quorumStatusOf } from '../../../src/view/index.ts';
+import { type Claim, claimsOf, explain, isAvailable, modelOf } from '../../../src/view/index.ts';
 import { askAt } from '../observedRun.ts';
 import { cluster } from './cluster.ts';
 
@@ -30,7 +30,7 @@ beforeAll(async () => {
 
 const verdictOf = ({ run }: Cluster, claim: Claim) => testClaim(run, claim, createPrng(1, 'claims')).type;
 
-/** The headline or the card makes a claim of this type, and the experiment confirms it. */
+/** The page makes a claim of this type, and the experiment confirms it. */
 function expectTrueClaim(scene: Cluster, type: Claim['type']): Claim {
   const claim = claimsOf(scene.frame()).find((each) => each.type === type);
   if (claim === undefined) throw new Error(`no claim of type ${type}`);
@@ -48,8 +48,6 @@ describe('advice', () => {
     const scene = cluster(5, PAPER);
     scene.fault('stop 3', 'stop 4', 'stop 5');
     expect(scene.failedPut(1)).toContain('To fix this, start any one of n3, n4 and n5.');
-    expect(scene.page()).toContain('Start any one of n3, n4 and n5.');
-    expect(scene.page(chinese)).toContain('请启动 n3、n4、n5 中的任意 1 个。');
     expectTrueClaim(scene, 'succeeds');
   });
 
@@ -77,11 +75,9 @@ describe('advice', () => {
   });
 
   it('repairs one of two stalled disks', () => {
-    const { fault, put, wait, page } = cluster();
+    const { fault, failedPut } = cluster();
     fault('disk 1 stall', 'disk 2 stall');
-    put(3);
-    wait(4);
-    expect(page()).toContain('Repair n1’s disk, or repair n2’s disk.');
+    expect(failedPut(3)).toContain('repair n1’s disk, or repair n2’s disk.');
   });
 });
 
@@ -105,7 +101,7 @@ describe('an entry', () => {
     scene.put(2);
     scene.wait(1);
     expect(scene.page()).toMatch(
-      /The put cannot be committed for now\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\..*n2 cannot commit it\./,
+      /The put cannot be committed for now\. Blocked by faults: dropping every MsgSnap on n2 → n3; n1 is down\./,
     );
     expect(scene.page(chinese)).toContain('put 请求暂时无法提交');
     expectTrueClaim(scene, 'entryBlocked');
@@ -132,7 +128,7 @@ it('a leader confirms a read with a majority only if it gets the responses', () 
     wait(0.005);
     return page();
   };
-  expect(pageOfRead()).toMatch(/n3 confirms with a majority.*n3 confirms that it is still the leader/);
+  expect(pageOfRead()).toMatch(/n3 confirms with a majority that it is still the leader/);
   expect(pageOfRead('drop MsgHeartbeatResp all')).toContain('The get is waiting. Blocked by a fault');
   expect(pageOfRead('slow all 400ms')).not.toMatch(/confirms (that|with a majority)/);
 });
@@ -147,14 +143,13 @@ describe('a candidate', () => {
     scene.wait(5);
     scene.fault(`rejoin ${stale}`, `timeout ${stale}`);
     scene.wait(0.004);
-    expect(scene.page()).toMatch(new RegExp(`n${stale} cannot win term \\d+\\. .* have more up-to-date logs than n${stale}\\.`));
     expectTrueClaim(scene, 'loses');
   });
 
   it('becomes leader with one more vote if nothing can interfere', () => {
     const scene = cluster(3, PAPER);
     scene.fault(`stop ${scene.frame().lastLeader}`);
-    waitUntil(scene, () => /With 1 more vote, n\d becomes leader\./.test(scene.page()));
+    waitUntil(scene, () => claimsOf(scene.frame()).some((claim) => claim.type === 'wins' && !claim.isPreVote));
     expect(verdictOf(scene, { ...expectTrueClaim(scene, 'wins'), type: 'loses' } as Claim)).toBe('false');
   });
 
@@ -164,11 +159,6 @@ describe('a candidate', () => {
     scene.wait(2.2);
     expect(scene.page()).toContain('holding every MsgVoteResp on all links');
     expect(scene.page(chinese)).toContain('所有链路');
-    waitUntil(
-      scene,
-      () => quorumStatusOf(scene.frame()).type === 'votes' && scene.frame().members.some(({ role }) => role === 'candidate'),
-    );
-    expect(scene.page()).toMatch(/cannot win term \d\. Blocked by a fault/);
   });
 });
 

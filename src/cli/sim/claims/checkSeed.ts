@@ -12,7 +12,7 @@ import {
   type Frame,
   isAvailable,
   modelOf,
-  quorumStatusOf,
+  nowOf,
 } from '../../../view/index.ts';
 import { testClaim } from './experiments.ts';
 import { type ClaimsPlan, drawPlan, momentsOf } from './moments.ts';
@@ -80,7 +80,7 @@ export function checkSeed(seed: number, plan: ClaimsPlan = drawPlan(seed)): Seed
 
 function candidatesOf(frame: Frame, run: InlineRun): readonly Candidate[] {
   const activeFaults = activeFaultsOf(frame).map(({ description }) => formatAction(ENGLISH, description).active);
-  const parts = { headline: JSON.stringify(explain(frame)), 'quorum card': JSON.stringify(quorumStatusOf(frame)) };
+  const parts = { headline: JSON.stringify(explain(frame)), Now: JSON.stringify(nowOf(frame)) };
   const distinct = new Map(claimsOf(frame).map((claim) => [JSON.stringify(claim), claim]));
   return [...distinct].map(([key, claim]) => {
     const sources = Object.entries(parts).flatMap(([part, data]) => (data.includes(key) ? part : []));

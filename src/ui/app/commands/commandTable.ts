@@ -262,9 +262,8 @@ const layout: CommandGroup = ({ app, messages }) => {
   const { dispatch, getState } = app.arrangement;
   const shown = getState();
   const split = app.pageState.getState().prompt?.split;
-  const { card = shown.hasChanges } = shown.drawn;
   const hasView = shown.desktop.panels !== 'instead' && (shown.view !== 'log' || shown.drawn.log);
-  const isPresent = { stage: true, view: hasView, console: true, quorum: card, panel: shown.panels.length > 0 };
+  const isPresent = { stage: true, view: hasView, console: true, quorum: shown.hasChanges, panel: shown.panels.length > 0 };
   return [
     ...withHome(messages.workbench.tabs.console, [
       split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
@@ -278,7 +277,7 @@ const layout: CommandGroup = ({ app, messages }) => {
       keys: 'F',
       submenu: MAXIMIZABLE_REGIONS.filter((region) => isPresent[region]).map((region) => ({
         id: `maximize-${region}`,
-        text: messages.workbench.maximize[region === 'quorum' && shown.hasChanges ? 'changes' : region],
+        text: messages.workbench.maximize[region],
         chosen: region === shown.maximized,
         isToggle: true,
         run: () => dispatch({ type: 'toggleMaximized', region }),

@@ -24,7 +24,6 @@ import { runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { Changes } from '../../regions/changes/Changes.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { useViolationTexts } from '../../regions/panels/invariants/useViolationTexts.ts';
-import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { LazyStore } from '../../regions/store/LazyStore.tsx';
 import { TimelineChart } from '../../regions/timeline/chart/TimelineChart.tsx';
@@ -60,7 +59,6 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
     stage: <Stage hasMiniLogs={!parts.includes('log')} hasRevisions={parts.includes('store')} />,
     store: <LazyStore />,
     log: <ReplicatedLog form={isPhone ? 'touch' : parts.includes('changes') ? 'compact' : undefined} />,
-    needed: <QuorumStatus />,
     changes: <Changes />,
     timeline: (
       <TimelineChart form="compact">
@@ -76,7 +74,7 @@ export function EmbedLayout({ embed }: { readonly embed: EmbedOptions }) {
           className={styles.parts}
           data-has-stage={parts.includes('stage') || undefined}
           data-has-store={parts.includes('store') || undefined}
-          data-has-column={parts.some((part) => ['store', 'log', 'needed', 'changes'].includes(part)) || undefined}
+          data-has-column={parts.some((part) => ['store', 'log', 'changes'].includes(part)) || undefined}
         >
           {parts.map(
             (part) =>

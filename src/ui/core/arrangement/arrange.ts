@@ -52,10 +52,12 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   /** A lesson's stop or a note lists the parts to draw, so Simple and Detailed look the same. */
   readonly isStop: boolean;
   readonly labelsMessages: boolean;
-  /** The list of changes takes the place of the quorum card. Stops, notes and challenges keep the picture that their author saw. */
+  /** The list of changes stands below the log. */
   readonly hasChanges: boolean;
   /** No stop, challenge or row of the companion has chosen the picture. */
   readonly isFreePlay: boolean;
+  /** In free play, no note is shown or edited either. A note keeps the log and the table as its author saw them. */
+  readonly isUnguided: boolean;
   readonly isEmbedded: boolean;
   /** Given logs of up to this length are the subject, and get large cells. A lesson and a stop keep their own picture. */
   readonly givenLength: number | undefined;
@@ -108,7 +110,8 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
   const maximized = isPhone || isStale ? undefined : opened.maximized;
   const isFreePlay = (stopParts ?? simpleParts) === undefined && !requests.some(({ keepsCard }) => keepsCard);
   const hasNote = surroundings.notes.length > 0 || surroundings.text === 'editor';
-  const hasChanges = isFreePlay && !hasNote && subject?.region !== 'quorumCard';
+  const isUnguided = isFreePlay && !hasNote;
+  const hasChanges = isUnguided || drawn.card === true;
   const layoutInput: LayoutInput = {
     hasQuestion: opened.selected?.type === 'question',
     ...surroundings,
@@ -117,7 +120,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     view: opened.view,
     panel: maximized === undefined || maximized === 'panel' ? panels.at(-1) : undefined,
     isConsoleOpen: opened.isConsoleOpen,
-    hasTextBelowLog: (hasChanges || drawn.card === true) && disclosure.explanations,
+    hasTextBelowLog: hasChanges && disclosure.explanations,
     maximized,
   };
   const view = isPhone ? opened.view : viewAboveAnswer(layoutInput);
@@ -157,9 +160,10 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     labelsMessages: labelsMessages(picture),
     hasChanges,
     isFreePlay,
+    isUnguided,
     isEmbedded,
     givenLength: isInLesson || stopParts !== undefined ? undefined : surroundings.givenLength,
-    hasData: (hasChanges && disclosure.outcomes) || subject?.needsData === true,
+    hasData: (isUnguided && disclosure.outcomes) || subject?.needsData === true,
     isConsoleFixed,
     isConsoleOpenByDefault,
     desktop,

@@ -19,7 +19,7 @@ export interface LayoutInput {
   /** The selected item is a question. */
   readonly hasQuestion?: boolean;
   readonly isConsoleOpen: boolean;
-  /** The list of changes or the quorum card stands below the log, and is not withheld. */
+  /** The list of changes stands below the log, and is not withheld. */
   readonly hasTextBelowLog?: boolean;
   readonly maximized: MaximizableRegion | undefined;
 }
@@ -29,7 +29,7 @@ export interface DesktopLayout {
   readonly grid: 'stage' | 'columns' | 'storeBelowStage' | 'timelineBelowStage' | 'maximized';
   /** The content of a column left of the cluster. Without one, all text is above the cluster. */
   readonly text: LayoutInput['text'];
-  /** The top of the right column. `log` includes the list of changes or the quorum card. */
+  /** The top of the right column. `log` includes the list of changes. */
   readonly column: ViewId | 'largeLog' | 'largeStore' | 'panel' | 'console' | undefined;
   /** The open panels stand below the view, in its place, or in a column of their own. */
   readonly panels: 'below' | 'instead' | 'beside' | undefined;
@@ -158,7 +158,7 @@ function wantsLargeLog({ subject, panel, hasTextBelowLog }: LayoutInput): boolea
   return panel === undefined && (subject?.region === 'log' || !hasTextBelowLog);
 }
 
-/** The lowest window in which the large log of five members fits above a card and the console; px. */
+/** The lowest window in which the large log of five members fits above the list and the console; px. */
 const LARGE_LOG_HEIGHTS = { least: 720, leastInPresentation: 820, perMember: 45 };
 
 function hasRoomForLargeLog({ height, isPresentationMode, memberCount }: LayoutInput): boolean {

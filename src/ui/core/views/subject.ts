@@ -2,7 +2,7 @@
 import type { Mark, PicturePart, ShownView } from '../../../workers/index.ts';
 import { isStoreDetails, type PanelId, type StoreDetailsId, type ViewId } from './viewIds.ts';
 
-export type SubjectRegion = ViewId | PanelId | 'stage' | 'console' | 'quorumCard';
+export type SubjectRegion = ViewId | PanelId | 'stage' | 'console' | 'changes';
 
 export interface Subject {
   readonly region: SubjectRegion;
@@ -21,8 +21,8 @@ export interface Subject {
 /** The view in `show` comes before a region in `of`. Undefined if there is neither. */
 export function subjectOf({ of, show }: { readonly of?: Mark['of']; readonly show?: ShownView | undefined }): Subject | undefined {
   const topic = isMember(of) ? 'stage' : of;
-  // The run format calls the quorum card `needed`.
-  const name = show?.view ?? (topic === 'needed' ? ('quorumCard' as const) : topic);
+  // The run format calls the list of changes `needed`.
+  const name = show?.view ?? (topic === 'needed' ? ('changes' as const) : topic);
   if (name === undefined) return undefined;
   const place = isStoreDetails(name) ? { region: 'store' as const, details: name } : { region: name };
   return { ...place, member: isMember(of) ? Number(of.slice(1)) : undefined, needsLog: of === 'log', show };

@@ -26,6 +26,7 @@ export const VIEW_KEYS: Readonly<Partial<Record<ViewId, string>>> = { store: 'S'
 export const STORE_DETAILS = ['keys', 'watches', 'leases'] as const;
 export type StoreDetailsId = (typeof STORE_DETAILS)[number];
 
+/** These names are stored. `quorum` is the list of changes. */
 export const MAXIMIZABLE_REGIONS = ['stage', 'view', 'quorum', 'panel', 'console'] as const;
 export type MaximizableRegion = (typeof MAXIMIZABLE_REGIONS)[number];
 

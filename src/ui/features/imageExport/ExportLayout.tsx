@@ -9,9 +9,9 @@ import { useArrangement, usePageState, useRun } from '../../core/hooks.ts';
 import { useSlots } from '../../core/slots.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { isSimplified } from '../../core/views/drawnParts.ts';
+import { Changes } from '../../regions/changes/Changes.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
-import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import type { Box } from '../../regions/stage/geometry/primitives.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { LazyStore } from '../../regions/store/LazyStore.tsx';
@@ -93,7 +93,7 @@ export function ExportLayout({ layout, range }: { readonly layout: ImageLayout; 
           {(drawn.log || drawn.card) && (
             <div className={styles.column} style={{ width: logWidth(run.frame(), messages, layout, range) }}>
               {drawn.log && <ReplicatedLog range={range} />}
-              {drawn.card && <QuorumStatus />}
+              {drawn.card && <Changes isBrief />}
               {!isSimplified(drawn) && <Legend />}
             </div>
           )}

@@ -80,7 +80,7 @@ function subjectIn({ where, lesson, steps, at }: LessonState): Subject | undefin
 }
 
 /**
- * The Store stays for the stops of its scene that are about the cluster, until one needs its place for the log or the quorum card.
+ * The Store stays for the stops of its scene that are about the cluster, until one needs its place for the log or the list.
  */
 function keptStoreMember(current: LessonState, at: number): number | undefined {
   const { steps } = current;

@@ -3,7 +3,7 @@ import type { Language } from '../../../i18n/index.ts';
 import type { ThemeChoice } from '../../core/stores/settings.ts';
 
 /** The regions that can be embedded, in display order. */
-const EMBED_PARTS = ['statement', 'stage', 'store', 'log', 'needed', 'changes', 'timeline', 'console'] as const;
+const EMBED_PARTS = ['statement', 'stage', 'store', 'log', 'changes', 'timeline', 'console'] as const;
 export type EmbedPart = (typeof EMBED_PARTS)[number];
 
 export interface EmbedOptions {
@@ -13,11 +13,15 @@ export interface EmbedOptions {
   readonly language?: Language;
 }
 
-/** Returns undefined without an `embed` parameter. Ignores unknown region names and defaults to the stage if none is left. */
+/**
+ * Returns undefined without an `embed` parameter. Ignores unknown region names and defaults to the stage if none is left. `needed`
+ * is another name for `changes`.
+ */
 export function parseEmbedParams(params: URLSearchParams): EmbedOptions | undefined {
   const named = params.get('embed');
   if (named === null) return undefined;
-  const parts = EMBED_PARTS.filter((part) => named.split(',').includes(part));
+  const names = named.split(',').map((name) => (name === 'needed' ? 'changes' : name));
+  const parts = EMBED_PARTS.filter((part) => names.includes(part));
   const theme = (['light', 'dark', 'black', 'system'] as const).find((each) => each === params.get('theme'));
   const language = (['en', 'zh'] as const).find((each) => each === params.get('language'));
   return { parts: parts.length === 0 ? ['stage'] : parts, ...(theme && { theme }), ...(language && { language }) };

@@ -12,7 +12,7 @@ import { VirtualRows } from '../../components/VirtualRows.tsx';
 import wholeLines from '../../components/wholeLines.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useExampleCalls, useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useArrangement, useExampleCalls, useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { offsetIn } from '../../core/rendering/endFollower.ts';
 import { useFollowEnd } from '../../core/rendering/useFollowEnd.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -188,7 +188,9 @@ function Now({ isBrief, children }: { readonly isBrief: boolean; readonly childr
   const atLive = useRunState((state) => state.atLive);
   const exampleCalls = useExampleCalls();
   const now = useFrame(nowOf, deepEqual);
-  const stated = useFrame((frame) => (isBrief ? statedParts(now, explain(frame, { exampleCalls })) : []), deepEqual);
+  // A note or a stop's text takes the headline's place.
+  const omitsStated = useArrangement((shown) => shown.isUnguided) && isBrief;
+  const stated = useFrame((frame) => (omitsStated ? statedParts(now, explain(frame, { exampleCalls })) : []), deepEqual);
   const text = formatNow(messages, now, !card, stated).join('\u00a0· ');
   return (
     <p className={styles.now} data-now>

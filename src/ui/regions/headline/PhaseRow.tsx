@@ -18,7 +18,7 @@ const MARKS = { stuck: '!', abandoned: '?', failed: '✕' } as const;
 const COUNTED_PHASES: readonly RowPhase['phase'][] = ['replicating', 'preVote', 'vote'];
 
 export function PhaseRow({ row, className }: PhaseRowProps) {
-  const { phases: texts, chrome, quorum } = useMessages();
+  const { phases: texts, chrome } = useMessages();
   const run = useRun();
   const goToPhase = useGoToPhase();
   const atLive = useRunState((state) => state.atLive);
@@ -61,7 +61,7 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
               <span className={styles.counts}>
                 {each.counts.map(({ have, needed }, half) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: the halves of a configuration have a fixed order
-                  <QuorumDots key={half} have={have} needed={needed} term={0} label={quorum.dots(have, needed)} />
+                  <QuorumDots key={half} have={have} needed={needed} term={0} label={texts.tally.dots(have, needed)} />
                 ))}
               </span>
             )}

@@ -11,7 +11,7 @@ import type { Drawn } from '../../core/views/drawnParts.ts';
 import { useExplanation } from './useExplanation.ts';
 import { useStepStatus } from './useStepStatus.ts';
 
-/** The reasons that a lesson's stop shows before it has introduced the quorum card. The others describe the mechanism. */
+/** The reasons that a lesson's stop shows unless it draws the part `card`. The others describe the mechanism. */
 const OUTCOMES: readonly Explanation['why']['type'][] = [
   ...(['result', 'revoked', 'leasesRestarted', 'breach', 'splitBrain', 'lostWrite'] as const),
   ...(['request', 'noElection', 'hearsNoQuorum', 'stepsDown', 'waitsForSync', 'alarm', 'faults', 'condition'] as const),

@@ -174,21 +174,6 @@ export function CellSample({ cell, chars = BADGE_CHARS }: Pick<CellProps, 'cell'
   );
 }
 
-/** An entry drawn like a cell. */
-export function EntryBadge({
-  term,
-  kind,
-  entryKey,
-  fill,
-}: {
-  readonly term: number;
-  readonly kind: Cell['kind'];
-  readonly entryKey: string;
-  readonly fill: NonNullable<Cell['fill']>;
-}) {
-  return <CellSample cell={{ ...PLAIN_CELL, term, kind, key: entryKey, fill }} />;
-}
-
 function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: CellLook, chars: number) {
   return {
     'data-detail': chars === 0 ? 'term' : 'text',

@@ -39,7 +39,7 @@ test.each<[string, Partial<LayoutInput>, Partial<DesktopLayout>]>([
   ['a time view and the console', { view: 'timeline', isConsoleOpen: true }, { grid: 'columns', column: 'timeline' }],
   ['a task on a laptop', { text: 'task' }, { isLogEnlarged: false }],
   ['a task in a high window', { text: 'task', height: 756 }, { isLogEnlarged: true }],
-  ['the same with a card below the log', { text: 'task', height: 756, hasTextBelowLog: true }, { isLogEnlarged: false }],
+  ['the same with the list below the log', { text: 'task', height: 756, hasTextBelowLog: true }, { isLogEnlarged: false }],
   ['the same with nine members', { text: 'task', height: 756, memberCount: 9 }, { isLogEnlarged: false }],
   ['a task', { text: 'task', width: 1000 }, { grid: 'columns', text: 'task' }],
   ['a task in a narrow window', { text: 'task', width: 999 }, { text: undefined }],

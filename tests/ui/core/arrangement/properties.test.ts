@@ -122,8 +122,7 @@ function isVisible({ region, needsLog }: Subject, shown: Arrangement): boolean {
   if (region === 'stage') return true;
   if (shown.maximized !== undefined) return false;
   if (region === 'log') return hasLog;
-  if (region === 'quorumCard')
-    return column === 'log' && shown.drawn.card === true && !shown.hasChanges && shown.desktop.panels !== 'below';
+  if (region === 'changes') return column === 'log' && shown.hasChanges && shown.desktop.panels !== 'below';
   if (region === 'store') return column === 'store' || column === 'largeStore';
   if (isPanel(region)) return shown.panels.includes(region) && (hasLog || !needsLog);
   return region === 'console' ? shown.isConsoleOpen : column === region;

@@ -243,12 +243,12 @@ test('a brief list leaves out its hint, the clock times, and what the headline s
   expect(brief('[data-now]')[0]).not.toMatch(/majority/i);
 });
 
-test('a note keeps the quorum card', async () => {
+test('at a note, the list stays and the table of data leaves', async () => {
   const app = await openCluster();
   const run = runOf(app);
-  expect(app.arrangement.getState().hasChanges).toBe(true);
+  expect(app.arrangement.getState()).toMatchObject({ hasChanges: true, hasData: true });
   run.setAnnotations({ ...run.state().annotations, marks: [{ type: 'caption', at: run.live() - 1, text: 'Look.' }] });
-  expect(app.arrangement.getState().hasChanges).toBe(false);
+  expect(app.arrangement.getState()).toMatchObject({ hasChanges: true, hasData: false });
 });
 
 test('a translator leaves the keys and values of a result alone', async () => {

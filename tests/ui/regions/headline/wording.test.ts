@@ -264,6 +264,7 @@ const QUIET: Now = {
   network: undefined,
   tolerance: undefined,
   unplaced: { voters: 0, learners: 0 },
+  conflict: undefined,
   oldData: [],
   clients: [],
   writes: undefined,

@@ -8,7 +8,6 @@ import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Action, SECOND } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { voteSubject } from '../../../../src/ui/core/selection/inspectorSubjects.ts';
 import type { Selectable } from '../../../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
@@ -145,16 +144,24 @@ it('counts a timeout from its request, and rounds the request’s times', async 
   ]);
 });
 
-it('opens a vote on the quorum card as its request', async () => {
+async function voteRequestTo(run: Run, voter: number): Promise<Selectable | undefined> {
+  const events = await run.query('eventsSince', run.live(), run.live() - SECOND);
+  const request = events
+    .filter((event) => event.kind === 'message')
+    .findLast(({ to, message }) => to === voter && message.type === 'MsgVote');
+  return request && { type: 'flight', flight: request.flight, sentAt: request.at };
+}
+
+it('shows a vote request with its fields', async () => {
   const { run, select, shows } = await open('election');
-  select(await voteSubject(run, run.frame(), 2));
+  select(await voteRequestTo(run, 2));
   await shows('n4 → n2');
   await shows('lastLogIndex');
 });
 
 it('gives the decision on a received vote request once, and says why the request was sent', async () => {
   const { run, select, shows, click, text } = await open('election');
-  select(await voteSubject(run, run.frame(), 2));
+  select(await voteRequestTo(run, 2));
   await run.advanceTo(run.live() + 100_000);
   await shows('n2 granted n4 its vote');
   await click('Delivery');

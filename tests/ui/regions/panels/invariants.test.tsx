@@ -15,7 +15,7 @@ import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { restoredOutcome } from '../../../../src/ui/features/compare/restoredOutcome.ts';
 import { InvariantIndicator } from '../../../../src/ui/regions/panels/InvariantIndicator.tsx';
 import { InvariantsPanel } from '../../../../src/ui/regions/panels/invariants/InvariantsPanel.tsx';
-import { explain, firstViolations, quorumStatusOf, violationTimes } from '../../../../src/view/index.ts';
+import { explain, firstViolations, nowOf, violationTimes } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { WAIT_TIMEOUT_MS } from '../../../scale.ts';
 import { crash, isolate, journalOf, restart, type Script, scenarioWith, send, write } from '../../../sim/checkers/monitoredRun.ts';
@@ -140,7 +140,6 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
       expect([...sentences, formatHeadline(messages, explanation).statement].join()).not.toMatch(/undefined|NaN|n0/);
     }
     if (violation.rule === 'electionSafety' || violation.rule === 'leaderCompleteness')
-      for (const shown of [explanation, quorumStatusOf(run.frame())])
-        expect(shown).toMatchObject({ leaderStatus: { type: 'breach' } });
+      for (const shown of [explanation, nowOf(run.frame())]) expect(shown).toMatchObject({ leaderStatus: { type: 'breach' } });
   }
 });

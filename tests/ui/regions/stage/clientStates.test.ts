@@ -14,7 +14,6 @@ import { cardRows } from '../../../../src/ui/regions/stage/clients/cardRows.ts';
 import { placeClientCards } from '../../../../src/ui/regions/stage/clients/clientCards.ts';
 import { layoutStage, withLabels } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { isKeyKnown } from '../../../../src/view/index.ts';
-import { pageSentences } from '../../../view/pageSentences.tsx';
 import { consolesOf } from '../../inlineConsoles.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 import { cardViews } from '../../stageCards.ts';
@@ -209,20 +208,17 @@ test('many clients share the last card', async () => {
 });
 
 test('every write of a replaced leader is lost while its client waits', async () => {
-  const { run, enter, cardOf } = openCluster();
+  const { enter, cardOf } = openCluster();
   await enter(3, 'fault isolate 3');
   await enter(3, 'put a 1');
   await enter(2, 'put a 2 --endpoints=n3:2379', 3);
   expect([3, 2].map((client) => cardOf(client)?.result)).toEqual(['lost, will time out', 'lost, will time out']);
-  await enter(1, 'fault heal', 0.3);
-  expect(pageSentences(run.frame(), ['needed']).join(' ')).toContain('The write is lost, and its client waits for its timeout.');
 });
 
 test('a read at a member that is down does not wait for a majority', async () => {
-  const { run, type, enter } = openCluster();
+  const { type, enter } = openCluster();
   await enter(3, 'fault stop 1,2', 3);
   expect(await type(1, 'get a --consistency=s', 3)).toEqual(['n1 is down']);
-  expect(pageSentences(run.frame(), ['needed']).join(' ')).not.toContain('waits until');
 });
 
 test('a watch whose member’s entries are held counts events, not revisions', async () => {

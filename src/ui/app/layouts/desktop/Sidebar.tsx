@@ -20,7 +20,6 @@ import { useHasData } from '../../../regions/data/useHasData.ts';
 import { Legend } from '../../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
-import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
 import { LazyView } from '../../../regions/views/LazyView.tsx';
 import { ViewTabs } from '../../../regions/views/ViewTabs.tsx';
@@ -34,7 +33,7 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
   const [tools, setTools] = useState<HTMLElement | null>(null);
   const slot = hasTabs ? tools : undefined;
   const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
-  const hasCard = useArrangement((shown) => shown.hasChanges) || drawn.card;
+  const hasChanges = useArrangement((shown) => shown.hasChanges);
   const hasRoomForData = useArrangement((shown) => layout.dataRows > 0 || shown.maximized === 'view');
   const hasData = useHasData() && hasRoomForData;
   // Large cells have a legend of their own.
@@ -49,7 +48,7 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
           {isTimeView(column) && <TimeViewArea view={column} hasHeader={!hasTabs} />}
         </ToolsSlot>
         {hasLog && hasData && panels !== 'below' && <DataArea hasLegend={hasLegend && layout.hasLegendAboveData} />}
-        {hasLog && hasCard && panels !== 'below' && <ListOrCard hasLegend={hasLegend && !hasData} />}
+        {hasLog && hasChanges && panels !== 'below' && <ChangesArea hasLegend={hasLegend && !hasData} />}
         {(panels === 'below' || panels === 'instead') && (
           <ToolsSlot value={panels === 'instead' ? slot : undefined}>
             <OpenPanels />
@@ -64,7 +63,7 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
   const showsProgress = usePageState((page) => page.showsProgress);
   const hasPanelBelow = useArrangement(({ desktop }) => desktop.panels === 'below');
   const isStepping = useIsStepping();
-  const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const isUnguided = useArrangement((shown) => shown.isUnguided);
   const givenLength = useArrangement((shown) => shown.givenLength);
   const hasRoomToSpare = useArrangement(
     ({ isStop, maximized, desktop }) => desktop.column === 'largeLog' || maximized === 'view' || (isStop && !isEnlarged),
@@ -74,13 +73,13 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
       region="log"
       className={styles.log}
       data-maximizable="view"
-      data-has-changes={hasChanges || undefined}
+      data-is-unguided={isUnguided || undefined}
       data-tall={showsProgress || (isStepping && !hasPanelBelow) || undefined}
     >
       <ReplicatedLog
         isEnlarged={isEnlarged}
         form={hasRoomToSpare || givenLength !== undefined ? undefined : 'compact'}
-        isFreePlay={hasChanges}
+        isFreePlay={isUnguided}
         keepsHeight={hasPanelBelow}
         givenLength={givenLength}
       />
@@ -101,16 +100,14 @@ function DataArea({ hasLegend }: { readonly hasLegend: boolean }) {
   );
 }
 
-function ListOrCard({ hasLegend }: { readonly hasLegend: boolean }) {
-  const hasChanges = useArrangement((shown) => shown.hasChanges);
+function ChangesArea({ hasLegend }: { readonly hasLegend: boolean }) {
   const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
   const isWelcomeShown = useIsWelcomeShown();
   const drawn = useDrawn();
   return (
-    <Area region="quorumCard" className={styles.quorum} data-maximizable="quorum">
-      {!hasChanges && <QuorumStatus />}
+    <Area region="changes" className={styles.list} data-maximizable="quorum">
       <div className={styles.legend}>{hasLegend && !isSimplified(drawn) && !isWelcomeShown && <Legend />}</div>
-      {hasChanges && <Changes placeholder={isWelcomeShown && <Welcome />} isBrief={isPresentationMode} />}
+      <Changes placeholder={isWelcomeShown && <Welcome />} isBrief={isPresentationMode} />
       <MaximizeButton region="quorum" isInCorner />
     </Area>
   );

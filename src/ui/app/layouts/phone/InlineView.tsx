@@ -6,10 +6,10 @@ import { useDrawn } from '../../../core/views/drawnContext.ts';
 import type { SubjectRegion } from '../../../core/views/subject.ts';
 import { isPanel } from '../../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../../core/views/viewNames.ts';
+import { Changes } from '../../../regions/changes/Changes.tsx';
 import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { ViewChoice } from '../../../regions/panels/PhoneTabs.tsx';
-import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { WatchAndLeaseCards } from '../../../regions/stage/clients/ClientList.tsx';
 import { StageFooter } from '../../../regions/stage/StageFooter.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
@@ -31,7 +31,7 @@ export function InlineView({ view, cluster, hasChoice }: InlineViewProps) {
   const isClusterChosen = useArrangement((shown) => shown.showsCluster);
   // The Cut a link tool acts on the diagram.
   const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
-  const names = { ...viewNamesOf(messages), stage: messages.chrome.tabs.stage, quorumCard: messages.workbench.quorumCard };
+  const names = { ...viewNamesOf(messages), stage: messages.chrome.tabs.stage, changes: messages.changes.title };
   return (
     <ViewChoice
       className={styles.inline}
@@ -56,7 +56,7 @@ export function InlineView({ view, cluster, hasChoice }: InlineViewProps) {
 function contentOf(view: InlineViewId): ReactNode {
   if (view === 'log') return <ReplicatedLog form="bare" />;
   if (view === 'store') return <InlineStore />;
-  if (view === 'quorumCard') return <QuorumStatus />;
+  if (view === 'changes') return <Changes />;
   if (view === 'console') return <Console form="touch" />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return <LazyView view={view} />;

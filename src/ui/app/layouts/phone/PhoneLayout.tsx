@@ -22,7 +22,6 @@ import { ReplicatedLog } from '../../../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../../../regions/panels/LazyPanel.tsx';
 import { InspectTab } from '../../../regions/panels/PhoneTabs.tsx';
 import { PhoneTabBar, PlaybackBar } from '../../../regions/phone/PhoneBars.tsx';
-import { QuorumStatus } from '../../../regions/quorum/QuorumStatus.tsx';
 import { LazyStore } from '../../../regions/store/LazyStore.tsx';
 import { TopBar } from '../../../regions/topbar/TopBar.tsx';
 import { PhoneTimeTab } from '../../../regions/views/PhoneTimeTab.tsx';
@@ -168,6 +167,7 @@ function StepHeadline() {
 function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
   const drawn = useDrawn();
   const hasChanges = useArrangement((shown) => shown.hasChanges);
+  const isUnguided = useArrangement((shown) => shown.isUnguided);
   const givenLength = useArrangement((shown) => shown.givenLength);
   const hasData = useHasData();
   const isStepping = useIsStepping();
@@ -179,7 +179,7 @@ function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
     <section className={styles.logTab}>
       <ErrorBoundary>{isStepping && <StepHeadline />}</ErrorBoundary>
       <ErrorBoundary>
-        <ReplicatedLog form="touch" isFreePlay={hasChanges} givenLength={givenLength} />
+        <ReplicatedLog form="touch" isFreePlay={isUnguided} givenLength={givenLength} />
       </ErrorBoundary>
       {hasData && (
         <Area className={styles.data}>
@@ -187,8 +187,8 @@ function OtherTab({ tab }: { readonly tab: Exclude<PhoneTab, 'stage'> }) {
           <DataTable isTouch />
         </Area>
       )}
-      <ErrorBoundary>{hasChanges ? <Changes /> : drawn.card && <QuorumStatus />}</ErrorBoundary>
-      {!hasChanges && !isSimplified(drawn) && <Legend />}
+      <ErrorBoundary>{hasChanges && <Changes />}</ErrorBoundary>
+      {!isUnguided && !isSimplified(drawn) && <Legend />}
     </section>
   );
 }

@@ -35,7 +35,7 @@ export function subjectAt(steps: readonly PlayerStep[], at: number): Subject | u
   const next = steps[at + 1];
   if (step === undefined || step.type === 'end') return undefined;
   const { of, show } = step.mark;
-  // The quorum card would give the answer away, and is hidden.
+  // The list of changes would give the answer away, and is hidden.
   if (step.type === 'ask') return subjectOf({ of: of === 'needed' ? 'stage' : of, show });
   if (step.type === 'explain' && step.mark.reveal !== undefined) return subjectOf(step.mark.reveal) ?? subjectOf(step.mark);
   // Without a reveal, an explanation prefers the view of the next step, which is at the same moment.
