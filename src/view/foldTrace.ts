@@ -94,6 +94,8 @@ function foldState(fold: Fold, row: Row, context: FoldContext): void {
         arrivesAt: CallRow.arrivesAt(row),
         answer: undefined,
         phase: SENT,
+        index: 0,
+        term: 0,
       });
       break;
     case ROW_KIND.phase:

@@ -71,6 +71,7 @@ export {
 } from './facts/leader.ts';
 export { type Obstacle, type UnreachableVoters, unreachableVoters } from './facts/memberObstacle.ts';
 export { requestStateOf, type WriteOutcome, writeOutcomeOf } from './facts/requestState.ts';
+export { hasStalled } from './facts/requestStory.ts';
 export type { MemberShortage } from './facts/shortage.ts';
 export { voteTallyOf } from './facts/tallies.ts';
 export { type FlightSummary, summarizeFlights, topicOf } from './flightSummaries.ts';
@@ -160,7 +161,7 @@ export {
   startUpEnd,
 } from './logFocus.ts';
 export { claimsOf } from './pageClaims.ts';
-export type { PhaseRowData, RowPhase } from './phases/phaseRow.ts';
+export { isPhaseDone, type PhaseRowData, type RowPhase } from './phases/phaseRow.ts';
 export { type PhaseTimes, phaseTimesOf } from './phases/phaseTimes.ts';
 export { type PhaseVisit, visitedRow, visitTimeOf } from './phases/visitPhase.ts';
 export {
@@ -180,6 +181,7 @@ export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './results/index.ts';
+export { isBetweenRequests, steadyResultOf } from './results/passingStates.ts';
 export * from './rules/index.ts';
 export * from './runSummary.ts';
 export { catchUp } from './selectors/catchUp.ts';

@@ -9,6 +9,8 @@ export const phases = {
     replicating: 'Replicate',
     committed: 'Committed',
     answered: 'Apply and reply',
+    refused: 'Refused',
+    applied: 'Applied',
     confirmingRead: 'Confirm leader',
     reading: 'Read and reply',
     timeout: 'Timeout',

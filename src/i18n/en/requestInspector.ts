@@ -82,6 +82,8 @@ export const requestInspector = {
       replicating: 'a leader commits the entry',
       committed: `${name} applies the entry`,
       answered: `the client has ${name}’s response`,
+      refused: `the client has ${name}’s error`,
+      applied: `${name} applies the entry`,
       confirmingRead: 'the leader confirms the read index',
       reading: `the client has ${name}’s response`,
     }),

@@ -33,6 +33,8 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
     }
     case 'noLeader':
       return ['waits for a leader', `${member} ${tense('knows', 'knew')} no leader, so the request ${waits}.`];
+    case 'raisesAlarm':
+      return [`${member} is out of space`, `${member} ${has} no space for the write, and ${is} raising an alarm.`];
     case 'proposed':
       return ['waiting', `${member} ${is} waiting for ${term('an fsync', 'its disk')}, and ${has} not forwarded the request.`];
     case 'forwarded': {

@@ -1,4 +1,4 @@
-/** The sentence on a fault that a request got past: what was lost, late or repeated, and what Raft did about it. */
+/** The sentences on what a request got past: a fault and what Raft did about it, failed attempts, or the wait for a leader. */
 import type { ReasonOf } from '../../view/index.ts';
 import { messageName } from './whyEvents.ts';
 import { names, type Sentences, type Wording } from './whyWording.ts';
@@ -36,4 +36,13 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     countedOnce: message?.type === 'MsgApp' ? 'but a follower appends an entry only once' : 'but a repetition changes nothing',
   };
   return [`${faults[fault]}, ${recoveries[recovery]}.`];
+}
+
+export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
+  const request = isRead ? 'read' : 'write';
+  const wait = election ? `for the election of ${name(election.leader)}` : leaderless && `until ${name(leaderless)} knew a leader`;
+  if (failedAttempts === undefined) return [`Before that, the ${request} waited ${wait}.`];
+  const { count, firstMember } = failedAttempts;
+  const attempts = count === 1 ? `first attempt, at ${name(firstMember)},` : `first ${count} attempts`;
+  return [`The client’s ${attempts} had failed, and ${wait ? `the ${request} waited ${wait}` : 'it tried again'}.`];
 }

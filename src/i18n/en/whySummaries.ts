@@ -1,6 +1,6 @@
 /** The sentences and table cells of an answer's summary and evidence. */
 import type { ReasonOf, SummaryReason } from '../../view/index.ts';
-import { setback } from './whySetback.ts';
+import { delay, setback } from './whySetback.ts';
 import { duration, names, quorum, type Sentences, type SentenceTable } from './whyWording.ts';
 
 const FAILURES = {
@@ -112,6 +112,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     'Raft keeps a committed write only as long as the members keep their data.',
   ],
   setback,
+  delay,
   wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);

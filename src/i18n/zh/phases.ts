@@ -10,6 +10,8 @@ export const phases: typeof english = {
     replicating: '复制',
     committed: '已提交',
     answered: '应用并响应',
+    refused: '被拒绝',
+    applied: '已应用',
     confirmingRead: '确认 Leader',
     reading: '读取并响应',
     timeout: '超时',

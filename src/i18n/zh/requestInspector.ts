@@ -81,6 +81,8 @@ export const requestInspector: typeof english = {
       replicating: 'Leader 提交条目',
       committed: `${name} 应用条目`,
       answered: `客户端收到 ${name} 的响应`,
+      refused: `客户端收到 ${name} 返回的错误`,
+      applied: `${name} 应用条目`,
       confirmingRead: 'Leader 确认 read index',
       reading: `客户端收到 ${name} 的响应`,
     }),

@@ -33,6 +33,8 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       ];
     case 'noLeader':
       return ['等待 Leader', `${state.member} ${then}不知道谁是 Leader，${isPast ? '无法处理请求' : '请求只能等待'}。`];
+    case 'raisesAlarm':
+      return [`${state.member} 空间不足`, `${state.member} ${then}存不下这次写入，正在发出告警。`];
     case 'proposed':
       return ['等待中', `${state.member} ${then}在等${term(' fsync', '落盘')}，还没转发请求。`];
     case 'forwarded': {

@@ -1,4 +1,4 @@
-/** The Chinese sentence on a fault that a request got past. */
+/** The Chinese sentences on what a request got past. */
 import type { ReasonOf } from '../../view/index.ts';
 import type { Sentences, Wording } from '../en/whyWording.ts';
 import { messageName } from './whyEvents.ts';
@@ -33,4 +33,13 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     countedOnce: message?.type === 'MsgApp' ? '但同一个条目 Follower 只会追加一次' : '但重复的消息不影响结果',
   };
   return [`${faults[fault]}，${recoveries[recovery]}。`];
+}
+
+export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
+  const event = election ? `${name(election.leader)} 当选` : leaderless && `${name(leaderless)} 得知谁是 Leader`;
+  const wait = event && `这次${isRead ? '读取' : '写入'}一直等到 ${event}`;
+  if (failedAttempts === undefined) return [`在此之前，${wait}。`];
+  const { count, firstMember } = failedAttempts;
+  const attempts = count === 1 ? `向 ${name(firstMember)} 发起的第一次尝试` : `的前 ${count} 次尝试都`;
+  return [`客户端${attempts}失败了，${wait || '重试后才成功'}。`];
 }

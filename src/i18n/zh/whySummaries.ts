@@ -2,7 +2,7 @@
 import type { ReasonOf, SummaryReason } from '../../view/index.ts';
 import type { evidenceTexts as english } from '../en/whySummaries.ts';
 import { duration, type Sentences, type SentenceTable } from '../en/whyWording.ts';
-import { setback } from './whySetback.ts';
+import { delay, setback } from './whySetback.ts';
 import { names, quorum } from './whyWording.ts';
 
 const FAILURES = {
@@ -97,6 +97,7 @@ export const whySummaries: SentenceTable<SummaryReason> = {
     'Raft 保证已提交的写入不丢失，前提是节点上的数据还在。',
   ],
   setback,
+  delay,
   wonCampaign({ winner, start, shuttingDown }, w) {
     const { name } = w;
     const who = name(winner);

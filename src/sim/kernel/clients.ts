@@ -4,7 +4,7 @@ import { assert } from '../../base/index.ts';
 import { type ClientEffect, type ClientEvent, callsAt } from '../environment/client/state.ts';
 import { handleClientEvent } from '../environment/client.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
+import { CALL_PHASES, makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
 import { encodeWorkloadRequest, isWorkloadCall } from '../run/workload.ts';
 import { hasEventBy, pushEvent, removeFirstEvent } from './eventQueue.ts';
 import { enqueue } from './inbox.ts';
@@ -84,6 +84,13 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
           r,
           ref: call,
         });
+        if (client.client.calls.get(call)?.isLoggingIn && !isWorkloadCall(call))
+          addRow(
+            kernel,
+            source,
+            sequence,
+            makeRow(time, ROW_KIND.phase, { a: member.ordinal, p: CALL_PHASES.indexOf('login'), ref: call }),
+          );
         if (member.isPaused) {
           const type = effect.hasChoice ? 'unreachable' : 'pending';
           notifyClient(kernel, ordinal, arrival, source, sequence, { type, call, attempt });

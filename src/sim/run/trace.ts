@@ -108,10 +108,10 @@ export const MESSAGE_CODE = {
 export const REFUSAL_CODE = { newerLog: 1, voted: 2, hearsLeader: 3, laterTerm: 4 } as const;
 
 /**
- * `p` of a phase row, by position: how far a call has come at a member. The first four are what it waits for. Like refusal rows,
- * these are outside the trace digest and the row budget. A workload's calls have none.
+ * `p` of a phase row, by position: how far a call has come at a member. The first five are what it waits for. With `login`, the
+ * attempt only renews the client's token. These rows are outside the trace digest and the row budget. A workload's calls have none.
  */
-export const CALL_PHASES = ['ready', 'leader', 'readIndex', 'apply', 'proposed', 'forwarded', 'dropped'] as const;
+export const CALL_PHASES = ['ready', 'leader', 'readIndex', 'apply', 'alarm', 'proposed', 'forwarded', 'dropped', 'login'] as const;
 export type RecordedPhase = (typeof CALL_PHASES)[number];
 
 /**

@@ -2,6 +2,7 @@
 
 import type { StatedChange } from '../frame/changeTypes.ts';
 import { currentRepairs, isUnderWay, lastRepairDecisionOf } from '../phases/currentRepairs.ts';
+import { steadyResultOf } from '../results/passingStates.ts';
 import type { Explanation, Rationale } from './explanation.ts';
 import { explainLogConflict } from './members.ts';
 import { quorumReason } from './quorumReason.ts';
@@ -18,6 +19,10 @@ function isAboutPhase(why: Rationale): boolean {
 /** Returns the lines for playback. The copies of an AppendEntries arrive one after another, and a conflict stays until the last. */
 export function steadyLines(explanation: Explanation, situation: Situation): Explanation {
   const { frame, leader } = situation;
+  if (explanation.activity?.type === 'result') {
+    const activity = { ...explanation.activity, result: steadyResultOf(frame, explanation.activity.result) };
+    return { ...explanation, activity, why: steadyReason(explanation, situation) };
+  }
   if (explanation.activity?.type !== 'conflicts' || leader === undefined || lastRepairDecisionOf(frame) !== undefined)
     return { ...explanation, why: steadyReason(explanation, situation) };
   const overwritten = currentRepairs(frame).flatMap(({ repair, status }) =>

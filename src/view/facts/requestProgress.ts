@@ -86,13 +86,13 @@ export function requestProgressOf(frame: Frame, call: CallFrame, isWithheld = fa
   const expected = isOnItsWay ? prospectAtCutOffLeader(frame, endpoint, leader) : undefined;
   const entry = isReplicated ? prospectOfEntry(model, leader, call.index) : expected;
   const command = typedCommandOf(frame, call);
-  const isComposite = COMPOSITE_COMMAND.test(command);
+  const isRead = call.kind === 'get' || operation?.type === 'read';
   const isHeldUp =
     call.answer === undefined &&
-    (soleLeaderWithQuorum(frame) === undefined || (!isComposite && (isIdle || activeFaultsOf(frame).length > 0))) &&
+    (soleLeaderWithQuorum(frame) === undefined || isIdle || activeFaultsOf(frame).length > 0) &&
     // A renewal and a TTL go to the leader without Raft, and so have no state.
     (state !== undefined || (command.startsWith('lease') && hasPassed(frame, call.arrivesAt + 1))) &&
-    !(endpoint !== undefined && servesImmediately(model, endpoint, call.kind === 'get' ? 'read' : 'write')) &&
+    !(endpoint !== undefined && servesImmediately(model, endpoint, isRead ? 'read' : 'write')) &&
     (endpoint !== undefined || hasPassed(frame, call.begunAt + 1));
   const isInDoubt = isHeldUp || isStranded(wait) || (isIdle && pendingWriteOutcomeOf(frame, call) === 'lost');
   const prospect: Prospect =
@@ -100,16 +100,17 @@ export function requestProgressOf(frame: Frame, call: CallFrame, isWithheld = fa
   const isRoutine = wait !== undefined && !isIdle && isRoutineStep(wait);
   return {
     phase,
-    wait: isRoutine && isComposite ? undefined : wait,
+    wait: isRoutine && COMPOSITE_COMMAND.test(command) ? undefined : wait,
     isStuck: isRoutine ? isReplicated && prospect.completes === 'no' : prospect.completes !== 'yes',
     isLost: state?.type === 'lost',
     ...prospect,
   };
 }
 
-/** Whether every request passes through this step. */
+/** Whether a request passes through this step without a fault. */
 function isRoutineStep(wait: RequestWait): boolean {
-  if (wait.type === 'request') return wait.state.type === 'forwarded' && wait.state.status === 'inFlight';
+  if (wait.type === 'request')
+    return wait.state.type === 'forwarded' ? wait.state.status === 'inFlight' : wait.state.type === 'raisesAlarm';
   if (wait.type === 'onMajority') return wait.endpoint !== undefined && !wait.cannotHearLeader;
   return wait.type !== 'faults' && wait.type !== 'waitsForSync' && wait.type !== 'hearsNoQuorum';
 }
@@ -128,55 +129,74 @@ function prospectAtCutOffLeader(frame: Frame, endpoint: MemberFrame, leader: Mem
   return claims.length > 0 ? { completes: 'no', claims } : undefined;
 }
 
-/**
- * The answer is always about this request, because not every request needs what the cluster lacks. With `isIdle`, no leader is
- * working on the request.
- */
+interface Waiting {
+  readonly wait?: RequestWait | undefined;
+  /** No leader is working on the request. */
+  readonly isIdle?: true;
+}
+
+/** The answer is always about this request, because not every request needs what the cluster lacks. */
 function waitOf(
   frame: Frame,
   call: CallFrame,
   state: RequestState | undefined,
   operation: RequestOperation | undefined,
   leader: MemberFrame | undefined,
-): { readonly wait?: RequestWait | undefined; readonly isIdle?: true } {
+): Waiting {
   const endpoint = frame.members[call.member - 1];
-  const isCommitted = fateOfCall(frame, call) === 'committed';
   const member = endpoint?.name ?? '';
   if (call.answer !== undefined) {
     // A leader commits and responds in one instant, which is explained by the commit.
     if (operation?.phase === 'answered' && hasPassed(frame, (operation.starts.committed ?? 0) + 1))
       return { wait: { type: 'applied', member } };
+    const isCommitted = fateOfCall(frame, call) === 'committed';
     return { wait: isCommitted && leader ? waitAfterCommit(frame, leader, call) : { type: 'responded', member } };
   }
   if (endpoint !== undefined && !hasPassed(frame, call.arrivesAt)) return { wait: { type: 'sent', member } };
   if (leader === undefined)
     return { isIdle: true, wait: state && (explainSyncing(frame, [endpoint]) ?? { type: 'request', state }) };
-  if (isCommitted && call.index <= leader.commitIndex) {
+  return waitOfEntry(frame, call, leader) ?? waitWithoutEntry(frame, state, operation, endpoint, leader);
+}
+
+/** Undefined unless the leader has the request's entry. */
+function waitOfEntry(frame: Frame, call: CallFrame, leader: MemberFrame): Waiting | undefined {
+  const endpoint = frame.members[call.member - 1];
+  if (fateOfCall(frame, call) === 'committed' && call.index <= leader.commitIndex) {
     const mayLearn = (model: Model) =>
       endpoint === undefined || endpoint.commitIndex >= call.index || delivers(model, 'MsgApp', leader, endpoint) !== 'no';
     const delay = explainSyncing(frame, [endpoint, leader]) ?? explainObstacle(frame, mayLearn);
     return { wait: delay ?? waitAfterCommit(frame, leader, call) };
   }
-  if (call.index > 0 && holds(leader, call)) {
-    // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
-    if (call.term < leader.term) return { isIdle: true, wait: waitForFirstEntry(frame, leader) };
-    const shortage = reachesQuorum(frame, leader) ? undefined : memberShortageOf(frame, leader);
-    const tooFew = shortage && ({ type: 'hearsNoQuorum', leader: leader.name, ...shortage, sinceQuorumContact: 0 } as const);
-    const counting = { type: 'counting', leader: leader.name, ...ackTallyOf(frame, leader, call.index).limiting } as const;
-    return { wait: explainCommitDelay(frame, leader, call.index) ?? tooFew ?? counting };
-  }
+  if (call.index === 0 || !holds(leader, call)) return undefined;
+  // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
+  if (call.term < leader.term) return { isIdle: true, wait: waitForFirstEntry(frame, leader) };
+  const shortage = reachesQuorum(frame, leader) ? undefined : memberShortageOf(frame, leader);
+  const tooFew = shortage && ({ type: 'hearsNoQuorum', leader: leader.name, ...shortage, sinceQuorumContact: 0 } as const);
+  const counting = { type: 'counting', leader: leader.name, ...ackTallyOf(frame, leader, call.index).limiting } as const;
+  return { wait: explainCommitDelay(frame, leader, call.index) ?? tooFew ?? counting };
+}
+
+/** The leader works on a request without an entry if it is about to get it, commits its alarm, or confirms a read. */
+function waitWithoutEntry(
+  frame: Frame,
+  state: RequestState | undefined,
+  operation: RequestOperation | undefined,
+  endpoint: MemberFrame | undefined,
+  leader: MemberFrame,
+): Waiting {
   if (state === undefined) return { isIdle: true };
-  if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
-    return { wait: { type: 'request', state } };
-  if (state.type !== 'readIndex') return { isIdle: true, wait: { type: 'request', state } };
-  const isAsked =
-    state.leader === leader.name && endpoint !== undefined && exchanges(modelOf(frame), 'MsgReadIndex', endpoint, leader) === 'yes';
-  const claims = isAsked ? claimConfirmation(modelOf(frame), leader) : [];
-  if (claims.length > 0 && operation?.phase === 'asked') return { wait: { type: 'readAsked', member } };
-  if (claims.length > 0 && operation?.phase === 'reading') return { wait: { type: 'readConfirmed', member } };
-  if (claims.length > 0) return { wait: { type: 'readChecks', leader: leader.name, claims } };
-  const obstacle = endpoint && explainObstacle(frame, (model) => canServe(model, endpoint, 'read') !== 'no');
-  return { wait: obstacle ?? { type: 'request', state } };
+  const model = modelOf(frame);
+  const wait = { type: 'request', state } as const;
+  if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name) return { wait };
+  if (endpoint === undefined) return { isIdle: true, wait };
+  if (state.type === 'raisesAlarm' && servesImmediately(model, endpoint, 'read')) return { wait };
+  if (state.type !== 'readIndex') return { isIdle: true, wait };
+  const isAsked = state.leader === leader.name && exchanges(model, 'MsgReadIndex', endpoint, leader) === 'yes';
+  const claims = isAsked ? claimConfirmation(model, leader) : [];
+  if (claims.length === 0) return { wait: explainObstacle(frame, (each) => canServe(each, endpoint, 'read') !== 'no') ?? wait };
+  if (operation?.phase === 'asked') return { wait: { type: 'readAsked', member: endpoint.name } };
+  if (operation?.phase === 'reading') return { wait: { type: 'readConfirmed', member: endpoint.name } };
+  return { wait: { type: 'readChecks', leader: leader.name, claims } };
 }
 
 function waitAfterCommit(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): RequestWait {

@@ -42,6 +42,10 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
         awaitsLogin: status !== undefined && status.time >= endpoint.since && status.publication === undefined,
       };
     }
+    case 'login':
+      return { type: 'notReady', member, awaitsLogin: true };
+    case 'alarm':
+      return { type: 'raisesAlarm', member };
     case 'leader':
       return { type: 'noLeader', member };
     case 'proposed':
@@ -99,6 +103,9 @@ export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
     case 'leader':
       // It is discarded when the client's cancellation arrives, but a paused member reads earlier messages first.
       return frame.faults.paused.includes(endpoint.ordinal) ? 'open' : 'lost';
+    case 'login':
+    case 'alarm':
+      return 'lost';
     case 'proposed':
       return isStoppedOrRestarted ? 'lost' : 'open';
     case 'forwarded':

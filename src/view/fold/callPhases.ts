@@ -7,7 +7,8 @@ import type { Fold } from './state.ts';
 
 export function foldPhase(fold: Fold, row: Row): void {
   const call = fold.calls.get(row.ref);
-  const phase = call === undefined || call.phase.type === 'appended' ? undefined : phaseOf(fold, call, row);
+  if (call === undefined || call.phase.type === 'appended' || call.phase.type === 'login') return;
+  const phase = phaseOf(fold, call, row);
   if (phase !== undefined) updateCall(fold, row.ref, { phase });
 }
 

@@ -14,7 +14,7 @@ import {
   OUTCOME_CODE,
   type Row,
 } from '../../sim/index.ts';
-import { entryText } from '../frame/entryTexts.ts';
+import { entryText, isOwnEntry } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import type { Fold } from './state.ts';
 
@@ -58,6 +58,7 @@ export function beginCall(
     ...(typed && { typed }),
     ...(request.type === 'watch' && !command && { watched: request }),
     ...(isBackground && { isBackground }),
+    ...(request.type === 'authenticate' && { isLogin: true }),
     begunAt: time,
     sentAt: time,
     arrivesAt: time,
@@ -96,9 +97,10 @@ export function singleKeyOf(named: Request | TxnOperation | KeyRange): string | 
 export function linkCalls(fold: Fold, row: Row, texts: Frame['texts']): void {
   for (let index = row.index; index < row.index + AppendRow.count(row); index++) {
     const text = entryText(texts, row.term, index);
-    const call = text?.call ?? 0;
-    if (text?.kind === 'put' && call > 0 && !isWorkloadCall(call)) fold.lastPutKey = text.key;
-    if (call > 0) updateCall(fold, call, { index, term: row.term, phase: { type: 'appended', leader: row.a } });
+    if (text === undefined || text.call === 0) continue;
+    if (text.kind === 'put' && !isWorkloadCall(text.call)) fold.lastPutKey = text.key;
+    if (isOwnEntry(text, fold.calls.get(text.call)?.isLogin))
+      updateCall(fold, text.call, { index, term: row.term, phase: { type: 'appended', leader: row.a } });
   }
 }
 

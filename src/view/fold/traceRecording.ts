@@ -15,7 +15,7 @@ import type {
 } from '../../sim/index.ts';
 import { freshScenario, rowAt } from '../../sim/index.ts';
 import type { CallIndex } from '../frame/callIndex.ts';
-import { isAlarm } from '../frame/entryTexts.ts';
+import { isOwnEntry } from '../frame/entryTexts.ts';
 import type { Environment, RaftTiming } from '../frame/frame.ts';
 import type { EntryText, TextVersion } from '../frame/logTypes.ts';
 import type { PhaseTable } from '../frame/operations.ts';
@@ -98,12 +98,13 @@ export function record(recording: Recording, increment: Increment, live: number)
 export function recordLogged(recording: Recording, increment: Increment, live: number, rows: readonly Row[]): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   addToTables(recording.callIndex.tables, increment.entries, increment.changes, rows);
-  for (const entry of increment.entries) {
-    const followsWrite = isAlarm(entry) && recording.entryOfCall.has(entry.call);
-    if (entry.call > 0 && !followsWrite) recording.entryOfCall.set(entry.call, entry);
-  }
   addAppliedNotes(recording.notes, increment.changes, increment.stores);
   indexCalls(recording.callIndex, increment.entries);
+  const { log, byCall } = recording.callIndex;
+  for (const entry of increment.entries) {
+    const request = log.open.get(entry.call)?.request.type ?? byCall.get(entry.call)?.result.request;
+    if (isOwnEntry(entry, request === 'authenticate')) recording.entryOfCall.set(entry.call, entry);
+  }
   addWatchResults(recording.watches, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
   recording.statuses.push(...increment.statuses);

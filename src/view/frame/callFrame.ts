@@ -29,6 +29,8 @@ export interface CallFrame {
   readonly typed?: string;
   /** The call is a keep-alive of `lock` or `elect`, or a lookup that the page makes for itself. It gets no label. */
   readonly isBackground?: boolean;
+  /** Its own request is a login. */
+  readonly isLogin?: true;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;
@@ -42,7 +44,7 @@ export interface CallFrame {
   /** The watch request, if this call is a watch that is not part of another command. */
   readonly watched?: WatchRequest | undefined;
   readonly watch?: WatchProgress;
-  /** Index and term of its log entry; 0 if it has none (yet). */
+  /** Index and term of its own log entry; 0 if its latest attempt has none (yet). */
   readonly index: number;
   readonly term: number;
   /** An ended call stays in the frame for a moment after `endedAt`. */

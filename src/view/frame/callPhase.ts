@@ -8,6 +8,8 @@ export type CallPhase =
   | { readonly type: 'sent' }
   /** It waits until its member is ready for clients, knows a leader, or has a read index. */
   | { readonly type: 'ready' | 'leader' | 'readIndex' }
+  /** Its member has no space for it and raises an alarm, or the attempt only renews the client's token. */
+  | { readonly type: 'alarm' | 'login' }
   /** ReadIndex is done, and the read waits until its member has applied `index`. */
   | { readonly type: 'apply'; readonly index: number }
   /** Its member's Raft has it, and has not forwarded it yet. */
@@ -34,6 +36,8 @@ export type RequestState =
   | { readonly type: 'notReady'; readonly member: string; readonly awaitsLogin: boolean }
   /** The member knows no leader ('noLeader'), or will forward the request after its current fsync ('proposed'). */
   | { readonly type: 'noLeader' | 'proposed'; readonly member: string }
+  /** The member has no space for the write, and refuses it once it has raised the alarm. */
+  | { readonly type: 'raisesAlarm'; readonly member: string }
   /** The member of a read is blocked in fsync, so its ReadIndex request may not have left. */
   | { readonly type: 'readBlocked'; readonly member: string }
   /** `member` was the last to forward the request. With 'paused' or 'unread', `to` has received it but not handled it. */

@@ -55,7 +55,10 @@ export function addEntryTexts(texts: Map<string, EntryText>, records: readonly E
   }
 }
 
-/** A write that exceeds the quota raises an alarm, whose entry has the write's call number. */
-export function isAlarm({ kind, key }: EntryText): boolean {
-  return kind === 'other' && key === 'alarm';
+/**
+ * Whether the entry is the one that its call has asked for. A client that renews its token does so within the call, so the login's
+ * entry has that call's number too.
+ */
+export function isOwnEntry({ call, kind, key }: EntryText, isLoginCall = false): boolean {
+  return call > 0 && (isLoginCall || kind !== 'other' || key !== 'authenticate');
 }

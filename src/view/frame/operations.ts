@@ -1,6 +1,6 @@
 /**
- * Defines an operation, which is one attempt at a request, an election or the repair of a log, and its phases.
- * `../fold/operations.ts` records them.
+ * Defines an operation, which is a request, an election or the repair of a log, and its phases. `../fold/operations.ts` records
+ * them.
  */
 import type { LogPosition } from '../../sim/index.ts';
 import type { CallFrame } from './callFrame.ts';
@@ -24,6 +24,7 @@ interface Progress<Phase extends OperationPhase> {
   readonly starts: Readonly<Partial<Record<OperationPhase, number>>>;
 }
 
+/** The record of a request up to one of its attempts. `../facts/requestStory.ts` says what it means. */
 export interface RequestOperation extends Progress<CommandPhase> {
   /** A request is `local` until it is known to need Raft. */
   readonly type: 'write' | 'read' | 'local';
@@ -33,6 +34,14 @@ export interface RequestOperation extends Progress<CommandPhase> {
   readonly entry?: { readonly leader: number; readonly term: number; readonly index: number; readonly config: ConfigFrame };
   /** The latest message that asks a leader for a read index, unless it was lost. */
   readonly readRequest?: { readonly id: number; readonly to: number } | undefined;
+  /** Its member applied the entry at this time, when it could no longer respond. */
+  readonly appliedLateAt?: number;
+  /** The attempts before this one, and the member that the client asked first. */
+  readonly failedAttempts?: { readonly count: number; readonly firstMember: number } | undefined;
+  /** This attempt has waited for its member to learn of a leader. */
+  readonly hasAwaitedLeader?: true;
+  /** The latest election that was won before the request was committed or confirmed. */
+  readonly election?: { readonly leader: number; readonly term: number; readonly at: number } | undefined;
 }
 
 export interface ElectionOperation extends Progress<OperationPhase> {

@@ -2,7 +2,7 @@
 
 import { memberName } from '../../base/index.ts';
 import { ownConfig } from '../availability/index.ts';
-import { requestProgressOf } from '../facts/requestProgress.ts';
+import { type RequestStory, storyOf } from '../facts/requestStory.ts';
 import { ackTallyOf, voteTallyOf } from '../facts/tallies.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { Frame } from '../frame/frame.ts';
@@ -16,12 +16,15 @@ import type {
 } from '../frame/operations.ts';
 import { type QuorumTally, tallyOf, voterOrdinalsOf } from '../frame/quorum.ts';
 import { typedCommandOf } from '../frame/typedCommand.ts';
-import { isOutcomeUnknown } from '../results/index.ts';
 import { awaitsVoters, canSucceed, isCampaigning } from '../selectors/election.ts';
 import { lastRepairDecisionOf, repairStatusOf } from './currentRepairs.ts';
 
 export interface RowPhase {
   readonly phase: OperationPhase;
+  /** It is shown under this name, if its usual one would be untrue. */
+  readonly name?: 'refused' | 'applied';
+  /** It began after the client had stopped waiting. */
+  readonly isLate?: true;
   /** These times may lie after the playhead. They are undefined if the run has not reached them. */
   readonly from?: number | undefined;
   readonly until?: number | undefined;
@@ -44,11 +47,8 @@ export interface PhaseRowData {
   readonly subject: string;
   /** Set for a request. */
   readonly call?: number;
-  /**
-   * An election is `waiting` for its timeout, and a repair for a heartbeat. A request is `abandoned` if its client cannot know its
-   * outcome.
-   */
-  readonly status: 'waiting' | 'moving' | 'stuck' | 'abandoned' | 'failed' | 'done';
+  /** An election is `waiting` for its timeout, and a repair for a heartbeat. */
+  readonly status: 'waiting' | RequestStory['status'];
   readonly phases: readonly RowPhase[];
   readonly current: OperationPhase;
   readonly tally?: EntryTally | undefined;
@@ -105,14 +105,13 @@ function countsOf({ counts }: QuorumTally): QuorumTally['counts'] {
   return counts.map((count) => ({ ...count, have: Math.min(count.have, count.needed) }));
 }
 
-const ENDINGS = { ok: 'done', error: 'failed', timeout: 'abandoned', canceled: 'abandoned' } as const;
-
 function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
-  const { id, call, phase, starts } = request;
+  const { id, call, starts } = request;
+  const story = storyOf(frame, request);
   const tally = entryTallyOf(frame, request);
-  const phases = phasesOf(frame, request).map((each) => (each.phase === 'replicating' ? { ...each, counts: tally?.counts } : each));
-  const open = frame.calls.find((each) => each.id === call.id && each.state === 'open');
-  const whileOpen = open && requestProgressOf(frame, open).isStuck ? 'stuck' : 'moving';
+  const phases = requestPhasesOf(frame, request, story).map((each) =>
+    each.phase === 'replicating' ? { ...each, counts: tally?.counts } : each,
+  );
   const hasKey = call.kind === 'put' || call.kind === 'get' || call.kind === 'delete';
   const isCounting = !hasPassed(frame, (starts.committed ?? Number.POSITIVE_INFINITY) + frame.timing.slowestStep);
   return {
@@ -120,13 +119,44 @@ function requestRow(frame: Frame, request: RequestOperation): PhaseRowData {
     type: 'request',
     call: call.id,
     subject: typedCommandOf(frame, call) + (hasKey ? ` ${call.key}` : ''),
-    status: call.state === 'open' ? whileOpen : ENDINGS[isOutcomeUnknown(frame, call.id) ? 'timeout' : call.state],
+    status: story.status,
     phases,
-    // A request to the leader has no phase for its way there.
-    current: phase === 'asked' ? (phases[0]?.phase ?? phase) : phase,
+    current: currentOf(story, phases),
     tally: isCounting ? tally : undefined,
     decidedAt: starts.committed,
   };
+}
+
+/** A request to the leader has no phase for its way there. */
+export function currentOf({ phase }: RequestStory, phases: readonly RowPhase[]): OperationPhase {
+  return phase === 'asked' ? (phases[0]?.phase ?? phase) : phase;
+}
+
+/** A refusal takes the place of the way to the leader, and an entry that is applied too late gets no reply. */
+export function requestPhasesOf(
+  frame: Frame,
+  request: RequestOperation,
+  { isRefused, afterwards }: RequestStory,
+): readonly RowPhase[] {
+  const phases = phasesOf(frame, request);
+  if (isRefused) {
+    const refusal = { phase: 'asked', name: 'refused', from: request.begunAt, until: request.call.endedAt || undefined } as const;
+    return [refusal, ...phases.filter(({ phase }) => phase !== 'asked')];
+  }
+  return phases.map((each) => {
+    const from = afterwards[each.phase];
+    if (from === undefined) return each;
+    return each.phase === 'answered' ? { ...each, name: 'applied', from, until: from, isLate: true } : { ...each, isLate: true };
+  });
+}
+
+/** Whether a phase is drawn as done. After the one in which a client stopped waiting, those are done that its entry has passed. */
+export function isPhaseDone({ status, phases, current }: PhaseRowData, position: number): boolean {
+  const { from, isLate, phase } = phases[position] ?? {};
+  if (from === undefined) return false;
+  if (status === 'done' || position < phases.findIndex((each) => each.phase === current)) return true;
+  if (status !== 'abandoned' || phase === current || !isLate) return false;
+  return phase !== 'replicating' || phases[position + 1]?.isLate === true;
 }
 
 /** Only the leader of an entry's own term commits it by counting. Raft §5.4.2. */

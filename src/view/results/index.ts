@@ -3,4 +3,4 @@
 export type { CommandResult, EndpointReport, KeyChanges, RequestedRange } from '../frame/commandResult.ts';
 export { endOfCommand } from './endOfCommand.ts';
 export { requestedRangeOf } from './requestedRange.ts';
-export { asSeenByClient, isOutcomeUnknown, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';
+export { asSeenByClient, isStale, latestResult, operationResult, resultOf } from './selectResult.ts';

@@ -9,7 +9,6 @@ import { fateOf } from '../facts/fate.ts';
 import { endCall } from '../fold/endedCall.ts';
 import type { EndedCall } from '../frame/callIndex.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
-import { isAlarm } from '../frame/entryTexts.ts';
 import type { Frame } from '../frame/frame.ts';
 import { keyChanges } from '../frame/keyChanges.ts';
 import type { LogTables } from '../frame/logTypes.ts';
@@ -62,12 +61,6 @@ export function asSeenByClient(frame: Frame, result: CommandResult | undefined):
   if (result === undefined || result.type === 'watchBehind' || result.type === 'observer') return undefined;
   if (result.type === 'endpoints' || result.type === 'running') return result;
   return frame.callIndex.byCall.get(result.call)?.result ?? result;
-}
-
-/** Whether a write has ended with an error after which it may still take effect, as far as its client can tell. */
-export function isOutcomeUnknown({ callIndex }: Frame, call: number): boolean {
-  const result = callIndex.byCall.get(call)?.result;
-  return result?.type === 'failed' && result.effect === 'unknown';
 }
 
 export function isStale(result: CommandResult | undefined): boolean {
@@ -188,8 +181,8 @@ function falseCompareIn({ frame, call, tables, isOneHistory }: CallEvidence): st
 /** Adds what has become of a failed write. Without a response it takes effect later, perhaps not on its own member. */
 function withEffect(result: CommandResult & { readonly type: 'failed' }, { frame, call, entry }: CallEvidence): CommandResult {
   const logged = entryOf(frame, call);
-  if (logged === undefined) return result;
-  if (isAlarm(logged)) return { ...result, effect: 'none' };
+  // A member also reports a full store after it has applied the write, so only the missing entry proves a refusal.
+  if (logged === undefined) return result.error === 'mvcc: database space exceeded' ? { ...result, effect: 'none' } : result;
   const fate = result.effect === 'unknown' ? fateOf(frame, logged) : 'open';
   if (fate === 'doomed') return { ...result, effect: 'lost' };
   const appliedAt = timeOf(frame.callIndex.log.appliedAt, call.generation, logged.index);

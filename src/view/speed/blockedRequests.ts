@@ -1,11 +1,8 @@
-/** Tells when the open requests can only wait, so that playback need not slow down for the messages that repeat meanwhile. */
-import { canServe, modelOf } from '../availability/index.ts';
 import { requestProgressOf } from '../facts/requestProgress.ts';
 import { isPendingCall } from '../frame/callFrame.ts';
 import { hasPassed, memoize } from '../frame/discreteState.ts';
 import { lastFaultOrElectionAt } from '../frame/faultSelectors.ts';
-import type { CallFrame, Frame } from '../frame/frame.ts';
-import { requestOperationOf } from '../frame/operations.ts';
+import type { Frame } from '../frame/frame.ts';
 import { currentRepairs, isUnderWay } from '../phases/currentRepairs.ts';
 import { electionStatusOf } from '../phases/phaseRow.ts';
 
@@ -23,13 +20,5 @@ export const hasOnlyBlockedRequests = memoize((frame: Frame): boolean => {
   if (!hasPassed(frame, changedAt + STEPS_PER_REQUEST * frame.timing.slowestStep)) return false;
   if (frame.operations.some((each) => each.type === 'election' && electionStatusOf(frame, each) === 'moving')) return false;
   if (currentRepairs(frame).some(isUnderWay)) return false;
-  return open.every((call) => isBlocked(frame, call));
+  return open.every((call) => requestProgressOf(frame, call).isStuck);
 });
-
-/** Commands such as `member list` and `endpoint health` read linearizably too, but their progress does not say so. */
-function isBlocked(frame: Frame, call: CallFrame): boolean {
-  if (requestProgressOf(frame, call).isStuck) return true;
-  const endpoint = frame.members[call.member - 1];
-  const isRead = requestOperationOf(frame.operations, call.id)?.type === 'read' && call.answer === undefined;
-  return isRead && endpoint !== undefined && canServe(modelOf(frame), endpoint, 'read') === 'no';
-}

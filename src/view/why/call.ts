@@ -3,13 +3,14 @@
 import { truncate } from '../../base/index.ts';
 import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
 import { leaderWithQuorum } from '../facts/leader.ts';
+import { delayOf, type RequestDelay } from '../facts/requestStory.ts';
 import { isDownloaded } from '../requests/requestReport.ts';
 import { compareReport } from '../requests/txnReport.ts';
-import { type ClusterState, clusterStateAt, followsRaft, type WhyContext } from './clusterState.ts';
+import { type ClusterState, clusterStateAt, followsRaft, type WhyContext, winOf } from './clusterState.ts';
 import { firstCommit, superseded } from './entry.ts';
 import { keepsDisks, summarizeCommit, summarizeLoss, summarizeWait } from './entryEvidence.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
-import { type DatedReason, defaultSummary, eventEvidence, rowOf, type ShortAnswer } from './evidence.ts';
+import { type DatedReason, defaultSummary, type Evidence, eventEvidence, rowOf, type ShortAnswer } from './evidence.ts';
 import { summarizeMissingWrite } from './missingWrite.ts';
 import { requestFaults } from './obstacles.ts';
 import type { Principle, Reason } from './reasons.ts';
@@ -131,14 +132,34 @@ function summarizeSuccess(context: WhyContext, events: readonly CausalEvent[], r
   };
 }
 
-/** Undefined unless the call's events include a response. A fault that it got past takes the summary's second sentence. */
+/** Undefined unless the call has a response. Its delay, or else a fault that it got past, takes the summary's second sentence. */
 export function explainResponse(context: WhyContext, events: readonly CausalEvent[]): PartialAnswer | undefined {
   const event = events.findLast((each) => each.kind === 'response');
   if (event === undefined) return undefined;
   const answer = explainOutcome(context, events, event);
   const [first] = answer.summary ?? answer.reasons;
-  const setback = event.error === undefined ? setbackOf(context, events, event) : undefined;
-  return first && setback && first.type !== 'missingWrite' ? { ...answer, summary: [first, setback] } : answer;
+  if (first === undefined || first.type === 'missingWrite' || event.error !== undefined) return answer;
+  const delay = delayOf(context.source.stateAt(event.at + 1).frame, event.call, event.at);
+  if (delay !== undefined) {
+    const isRead = entryOf(events) === undefined;
+    const evidence = delayEvidence(context, events, delay, answer.evidence);
+    return { ...answer, summary: [first, { type: 'delay', ...delay, isRead }], evidence };
+  }
+  const setback = setbackOf(context, events, event);
+  return setback ? { ...answer, summary: [first, setback] } : answer;
+}
+
+/** The command, its first failure and the election come before the last two events of the usual evidence. */
+function delayEvidence(
+  context: WhyContext,
+  events: readonly CausalEvent[],
+  { election }: RequestDelay,
+  usual?: Evidence,
+): Evidence {
+  const failure = events.find(({ kind }) => kind === 'failure');
+  const win = election && winOf(context, election.term, election.leader);
+  const rows = [events[0], failure, win].map((event) => rowOf(context.log, event));
+  return eventEvidence([...rows, ...(usual?.type === 'events' ? usual.rows.slice(-2) : [])]);
 }
 
 /** A txn with compares is explained by them. */

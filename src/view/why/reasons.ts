@@ -5,6 +5,7 @@ import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { EventOf, LogPosition, StopReason } from '../../sim/index.ts';
 import type { Remedy } from '../availability/index.ts';
 import type { ElectionObstacle } from '../facts/electionObstacle.ts';
+import type { RequestDelay } from '../facts/requestStory.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
@@ -184,6 +185,8 @@ interface SummaryFacts {
     leader: number;
     isRead: boolean;
   };
+  /** What held a request up before Raft could serve it. */
+  delay: RequestDelay & { isRead: boolean };
   wonCampaign: {
     winner: number;
     start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | FailedRival;

@@ -16,9 +16,13 @@ export function lostWrite(cluster: ClusterState, entry: EventOf<'append'>): Reas
   return reason && { ...reason, isOfCall: true };
 }
 
-/** The leader's append of a write. */
+/** The leader's append of a write, in the call's latest attempt. Undefined if that attempt only renews the client's token. */
 export function entryOf(events: readonly CausalEvent[]): EventOf<'append'> | undefined {
-  return events.filter((event) => event.kind === 'append').findLast((append) => append.isLeader);
+  const [begin] = events;
+  const request = events.findLast((event) => event.kind === 'request');
+  const asked = begin && 'action' in begin && begin.action.type === 'call' ? begin.action.request : undefined;
+  if (request === undefined || request.request.type !== asked?.type) return undefined;
+  return events.filter((event) => event.kind === 'append').findLast(({ isLeader, at }) => isLeader && at >= request.at);
 }
 
 /** @param events those of the call, before the cluster's time */
@@ -66,7 +70,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const { frame } = cluster.model;
   const open = frame.calls.find(({ id }) => id === call);
   const waits = open && requestStateOf(frame, open);
-  const entry = entryOf(attempt);
+  const entry = entryOf(events);
   const proposal = attempt.findLast((event) => event.kind === 'proposal');
   const history = entry === undefined ? [] : log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
   const writePhase = entry ? 'appended' : proposal && 'forwarded';
@@ -81,6 +85,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   }
   switch (waits?.type ?? ofWrite ?? (state.lead === 0 && 'noLeader')) {
     case 'notReady':
+    case 'raisesAlarm':
     case 'readBlocked':
       return orObstacle(reason, missingQuorum(cluster, state));
     case 'noLeader':

@@ -36,6 +36,8 @@ export function isRequestAt(state: RequestState, call: number, instant: Instant)
     case 'notReady':
     case 'proposed':
       return member.isUp && entries.length === 0;
+    case 'raisesAlarm':
+      return member.isUp;
     case 'noLeader':
       return member.knowsNoLeader;
     case 'readBlocked':

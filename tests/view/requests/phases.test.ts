@@ -27,6 +27,8 @@ const STEPS: Readonly<Record<CallPhase['type'], readonly TimePartKind[]>> = {
   sent: ['client'],
   ready: ['noLeader', 'serve'],
   leader: ['noLeader', 'serve'],
+  alarm: ['noLeader', 'serve'],
+  login: ['client', 'readIndex', 'forward'],
   proposed: ['forward'],
   forwarded: ['forward'],
   lost: ['forward'],

@@ -67,7 +67,8 @@ function enqueueWrite(
   if (data.length > maxRequestBytes(member.config.options)) return fail('requestTooLarge');
   const write: PendingWrite = { requestId, call, request, startedAt: member.now, ...extra };
   member.writes.pending.set(requestId, write);
-  queueProposal(member, { requestId, call, data });
+  // The alarm that precedes a refusal is the member's own entry, although the call waits for it.
+  queueProposal(member, { requestId, call: extra.refusal === undefined ? call : NO_CALL, data });
   if (member.config.serverRules.lab.answersBeforeCommit?.(member.raft.role)) labAnswerEarly(member, write);
   return ok(requestId);
 }
@@ -159,6 +160,7 @@ export function detachPendingWrite(member: Member, requestId: Id64): void {
 /** Proposes a NOSPACE alarm for this member, and fails the client's call after the alarm is applied. */
 export function raiseNoSpaceAlarm(member: Member, call: CallId): ApiErrorCode | undefined {
   const request = { type: 'alarm' as const, action: 'activate' as const, memberId: member.config.id, alarm: 'nospace' as const };
+  if (call !== NO_CALL) member.outputs.push({ type: 'waiting', call, for: 'alarm' });
   return beginWrite(member, call, request, internalAuthInfo(member), { refusal: 'noSpace' });
 }
 

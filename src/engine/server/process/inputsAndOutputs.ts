@@ -132,11 +132,14 @@ export type MemberOutput =
   | { readonly type: 'stream'; readonly call: CallId; readonly response: StreamResponse }
   /** A call was proposed to the local Raft, which may forward it to the leader. Its entry will carry this request id. */
   | { readonly type: 'proposed'; readonly call: CallId; readonly requestId: Id64 }
-  /** A call waits: until this member is ready for it, knows a leader, has a read index, or has applied the read index `index`. */
+  /**
+   * A call waits: until this member is ready for it, knows a leader, has a read index, has applied the read index `index`, or has
+   * raised the alarm after which it refuses the call.
+   */
   | {
       readonly type: 'waiting';
       readonly call: CallId;
-      readonly for: 'ready' | 'leader' | 'readIndex' | 'apply';
+      readonly for: 'ready' | 'leader' | 'readIndex' | 'apply' | 'alarm';
       readonly index?: LogIndex;
     }
   /** A proposal that a peer has forwarded was neither appended nor forwarded again. */

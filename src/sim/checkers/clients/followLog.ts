@@ -176,9 +176,7 @@ function applyFirst(checker: ClientChecker, site: Omit<AppliedEntry, 'revision'>
   if (others.length === 0) proposals.delete(index);
   else proposals.set(index, others);
   const revision = previous.revision + (isWrite ? 1 : 0);
-  // An alarm entry carries the call id of the write that raised it, but must not count as that write's entry.
-  const isAlarm = proposal?.record.kind === 'other' && proposal.record.key === 'alarm';
-  const entry: AppliedEntry = { time, member, term, index, revision, call: isAlarm ? 0 : (proposal?.record.call ?? 0) };
+  const entry: AppliedEntry = { time, member, term, index, revision, call: proposal?.record.call ?? 0 };
   chunkPush(model.entries, entry);
   if (model.status !== 'current') return;
   const isFollowed = proposal !== undefined && executeEntry(checker, entry, proposal);

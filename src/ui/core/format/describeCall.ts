@@ -1,11 +1,27 @@
 /** The words for a call at a frame: its result, or where it waits. */
 import { formatResult, type Messages, type ResultTexts } from '../../../i18n/index.ts';
-import { asSeenByClient, type CallFrame, type Frame, hasPassed, lateAfter, requestStateOf, resultOf } from '../../../view/index.ts';
+import {
+  asSeenByClient,
+  type CallFrame,
+  type Frame,
+  hasStalled,
+  isBetweenRequests,
+  requestStateOf,
+  resultOf,
+  steadyResultOf,
+} from '../../../view/index.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../views/drawnParts.ts';
 
 /** @param hidesOutcomes leaves out what the client cannot know, except who holds a lock, which the Store shows too */
-export function describeResult(frame: Frame, call: number, messages: Messages, hidesOutcomes = false): ResultTexts | undefined {
-  const result = resultOf(frame, call);
+export function describeResult(
+  frame: Frame,
+  call: number,
+  messages: Messages,
+  hidesOutcomes = false,
+  isPlaying = false,
+): ResultTexts | undefined {
+  const latest = resultOf(frame, call);
+  const result = latest && isPlaying ? steadyResultOf(frame, latest) : latest;
   const shown = hidesOutcomes && result?.type !== 'lock' ? asSeenByClient(frame, result) : result;
   return shown && formatResult(messages, shown);
 }
@@ -26,11 +42,12 @@ export function describeCallState(
   isPlaying = false,
 ): string {
   const { stage } = messages;
-  const result = describeResult(frame, call.id, messages, hidesOutcomes);
+  const result = describeResult(frame, call.id, messages, hidesOutcomes, isPlaying);
   // A put's own label is its revision.
   if (call.kind === 'put' && call.state === 'ok') return drawn.storeDetails && result ? `OK · ${result.short}` : 'OK';
   const missed = call.watch?.isBehind && call.state === 'open' && !hidesOutcomes ? call.watch.awaited + call.watch.unread : 0;
   if (missed > 0) return stage.eventsBehind(missed);
+  if (isPlaying && isBetweenRequests(resultOf(frame, call.id))) return stage.callState.inProgress;
   const isWaiting = result === undefined && call.state === 'open';
   // "Renewed" would suggest that the keep-alives continue.
   if (frame.faults.pausedClients.includes(call.client) && (isWaiting || resultOf(frame, call.id)?.type === 'leaseRenewed'))
@@ -38,8 +55,7 @@ export function describeCallState(
   if (!isWaiting) return result?.short ?? stage.callState.ended;
   const isWatching = call.kind === 'watch' && !call.watch?.isBroken && frame.members[call.member - 1]?.health === 'up';
   if (isWatching) return stage.watching;
-  // Until a request is late, its states pass too quickly to be read.
-  if (isPlaying && !hasPassed(frame, call.begunAt + lateAfter(frame.timing))) return stage.callState.inProgress;
+  if (isPlaying && !hasStalled(frame, call)) return stage.callState.inProgress;
   if (call.answer !== undefined && call.kind !== 'watch' && !hidesOutcomes && drawn.quickActions) return stage.callState.answered;
   return (!hidesOutcomes && describeWait(frame, call, messages, drawn)) || stage.callState.open;
 }

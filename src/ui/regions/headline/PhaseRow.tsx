@@ -1,5 +1,5 @@
 /** The row that shows where an operation stands. Each phase that has happened is a button that pauses there. */
-import type { PhaseRowData, RowPhase } from '../../../view/index.ts';
+import { isPhaseDone, type PhaseRowData, type RowPhase } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import { useGoToPhase } from '../../core/playhead/usePhaseVisit.ts';
@@ -38,7 +38,7 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
           type="button"
           className={styles.step}
           data-phase={each.phase}
-          data-passed={(i < current && each.from !== undefined) || undefined}
+          data-passed={isPhaseDone(row, i) || undefined}
           data-last={i === phases.length - 1 || undefined}
           data-awaits-counts={(each.counts === undefined && COUNTED_PHASES.includes(each.phase)) || undefined}
           aria-current={i === current ? 'step' : undefined}
@@ -55,7 +55,7 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
               <span className={styles.dot} />
             )}
             <span className={styles.word}>
-              {isSimple && each.phase === 'preVote' ? texts.simplePreVote : texts.names[each.phase]}
+              {isSimple && each.phase === 'preVote' ? texts.simplePreVote : texts.names[each.name ?? each.phase]}
             </span>
             {each.counts && COUNTED_PHASES.includes(each.phase) && (
               <span className={styles.counts}>

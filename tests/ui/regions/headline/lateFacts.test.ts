@@ -57,7 +57,7 @@ test('a write whose connection broke has an unknown outcome, and a refused one h
   await enter('fault isolate client 1', 0.3, 2);
   expect(largeLine().type).toBe('tookEffect');
   expect(phaseRowOf(run.frame(), 0)?.status).toBe('abandoned');
-  expect(phaseTimesOf(run.frame(), phaseRowOf(run.frame(), 0)?.call ?? 0, run.live())?.isOutcomeUnknown).toBe(true);
+  expect(phaseTimesOf(run.frame(), phaseRowOf(run.frame(), 0)?.call ?? 0, run.live())?.status).toBe('abandoned');
   await enter('put b 1 --lease=1234', 0.3, 2);
   expect(phaseRowOf(run.frame(), 0)?.status).toBe('failed');
 });

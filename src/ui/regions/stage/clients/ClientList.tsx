@@ -9,6 +9,7 @@ import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { CardLines } from './CardLines.tsx';
 import { type ClientCard, cardKey } from './clientCards.ts';
+import { NO_REQUEST } from './clientViews.ts';
 import { knownRows } from './knownRows.ts';
 import { type ListedClient, listCards, sideCards, stackCards } from './listCards.ts';
 import { useListedClients, useListFont } from './useListedClients.ts';
@@ -28,18 +29,17 @@ const MARGIN = 5;
 const MAX_WATCHERS_HEIGHT = 200;
 
 /**
- * Only the leases and, where known keys are drawn, those and the clients' faults, for a phone that shows the Store in place of the
- * stage.
+ * On a phone, the Store takes the place of the stage. These cards below it keep what the Store lacks: the clients' leases, and the
+ * keys that watchers know. They leave out the requests.
  */
 export function WatchAndLeaseCards() {
   const element = useRef<HTMLDivElement>(null);
   const width = useBox(element)?.width ?? 0;
-  const { knownKeys } = useDrawn();
-  const clients = useListedClients().flatMap((each): readonly ListedClient[] =>
-    each.known || each.view.leases || (knownKeys && each.view.fault)
-      ? [{ ...each, view: { ...each.view, id: 0, state: 'idle', note: undefined } }]
-      : [],
-  );
+  // A client's fault explains why it knows outdated keys.
+  const showsFaults = useDrawn().knownKeys;
+  const clients = useListedClients()
+    .filter(({ view, known }) => known || view.leases || (showsFaults && view.fault))
+    .map(({ view, known }) => ({ view: { ...view, ...NO_REQUEST }, known }));
   const area = { x: EDGE.x, y: MARGIN, width: width - 2 * EDGE.x, height: MAX_WATCHERS_HEIGHT };
   // The element has no width until it has been measured.
   const cards = stackCards(area.width > 0 ? clients : [], area, useListFont(), useMessages().stage.knownKeys);

@@ -168,7 +168,7 @@ function singleClients(frame: Frame, options: ViewOptions, leases: readonly Leas
         return { ...view, isFinished: false, isQuiet: isQuiet && isProgram(call) };
       const isOld = isPastStops && (!isLatest(frame, endedAt, clearedAt) || isRenewalOfEndedLease(frame, call));
       // A keep-alive's calls end one by one, and a lease outlasts the request that granted it.
-      if (hasLease(call)) return { ...view, isFinished: false, ...(isOld && !isRenewal(frame, call) && IDLE_LEASE), isQuiet };
+      if (hasLease(call)) return { ...view, isFinished: false, ...(isOld && !isRenewal(frame, call) && NO_REQUEST), isQuiet };
       // The card of a failure shows where the request went, so it gives way to nothing.
       const hasFailed = isPastStops && (view.state === 'error' || view.state === 'timeout');
       if (isOld || (call !== latest && !hasFailed)) return [];
@@ -230,8 +230,8 @@ export function describeRequest(call: CallFrame): string {
 
 const IDLE: ClientView = { member: 0, ordinal: 0, name: '', id: 0, state: 'idle', request: '', result: '' };
 
-/** The card of a client that has only a lease left. */
-const IDLE_LEASE = { id: 0, state: 'idle', note: undefined, transit: undefined } as const;
+/** These fields take the request off a card, which keeps its client's name, fault and leases. */
+export const NO_REQUEST = { id: 0, state: 'idle', note: undefined, transit: undefined } as const;
 
 function callView(frame: Frame, call: CallFrame, options: ViewOptions): ClientView {
   const { run, messages, disclosure, drawn, isPlaying } = options;

@@ -1,19 +1,17 @@
 /** The time that a request has spent in each phase, under the names of the row of phases. */
 import { memberName } from '../../../../../base/index.ts';
-import type { PhaseTimes, RequestReport } from '../../../../../view/index.ts';
+import type { PhaseTimes } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { Table } from '../parts/parts.tsx';
 import styles from './Request.module.css';
 import { DurationCell } from './Steps.tsx';
 
-export function PhaseTable({ times, state }: { readonly times: PhaseTimes; readonly state: RequestReport['state'] }) {
+export function PhaseTable({ times }: { readonly times: PhaseTimes }) {
   const { phases: row, requestInspector } = useMessages();
   const texts = requestInspector.request;
   const ends = texts.phaseEnds(memberName(times.member));
-  const current = times.phases.findLast(({ duration }) => duration !== undefined)?.phase;
-  const { failed, abandoned } = row.marks;
-  const error = times.isOutcomeUnknown ? abandoned : failed;
-  const marks = { ok: '', streaming: '', waiting: texts.incomplete, error, timeout: abandoned, canceled: abandoned };
+  const { incomplete } = texts;
+  const marks = { ...row.marks, moving: incomplete, stuck: incomplete, done: '' };
   return (
     <div className={styles.times}>
       <Table columns={texts.phaseColumns}>
@@ -24,12 +22,12 @@ export function PhaseTable({ times, state }: { readonly times: PhaseTimes; reado
             <DurationCell duration={times.retryDuration} />
           </tr>
         )}
-        {times.phases.map(({ phase, duration }) => (
+        {times.phases.map(({ phase, name = phase, duration }) => (
           <tr key={phase} className={duration === undefined ? styles.unreached : undefined}>
             <th scope="row">
-              {row.names[phase]} {phase === current && <small>{marks[state]}</small>}
+              {row.names[name]} {phase === times.current && <small>{marks[times.status]}</small>}
             </th>
-            <td>{ends[phase]}</td>
+            <td>{ends[name]}</td>
             <DurationCell duration={duration} />
           </tr>
         ))}

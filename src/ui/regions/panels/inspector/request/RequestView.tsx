@@ -58,7 +58,7 @@ export function RequestView({ call }: { readonly call: number }) {
   // The view opens on the first of these that the request has.
   const [main, ...details] = [
     txn && { id: 'txn', title: allMessages.requestInspector.txn.title, content: <TxnOutcome txn={txn} /> },
-    times && { id: 'phases', title: messages.phases, content: <PhaseTable times={times} state={state} /> },
+    times && { id: 'phases', title: messages.phases, content: <PhaseTable times={times} /> },
     { id: 'steps', title: messages.steps, content: <Steps report={report} /> },
   ].filter((part) => part !== undefined);
   const forms = action && <RequestFormSections action={action} urls={endpoints.join()} />;
