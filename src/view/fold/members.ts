@@ -28,127 +28,129 @@ import { foldLossByElection, foldLossByWipe } from './lostEntries.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer, textsOf } from './state.ts';
 
 export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
-  if (row.kind === ROW_KIND.boot) member.generation = BootRow.generation(row);
-  if (BootRow.isForced(row)) beginNewCluster(fold, row);
-  // What a member of a replaced cluster, or one with lost entries, commits is no part of the frame's committed log.
-  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0) && member.lost === undefined;
-  if (row.kind === ROW_KIND.truncate || row.kind === ROW_KIND.snapshot)
-    member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
-  switch (row.kind) {
-    case ROW_KIND.wipe:
-      member.wipedIndex = Math.max(member.wipedIndex ?? 0, logEnd(member.log));
-      wipeMember(member);
-      foldLossByWipe(fold, row.time);
-      return;
-    case ROW_KIND.boot:
-      member.health = 'up';
-      member.role = 'follower';
-      member.refusals = [];
-      member.termIncreasedAt = undefined;
-      member.lostVotes = undefined;
-      member.unsentRefusals = undefined;
-      member.elected = undefined;
-      member.log = emptyLog();
-      member.commitIndex = BootRow.commitIndex(row);
-      if (isCurrent) fold.highestCommitIndex = Math.max(fold.highestCommitIndex, member.commitIndex);
-      member.appliedIndex = 0;
-      member.durableIndex = 0;
-      member.firstIndex = 1;
-      member.hasStarted = true;
-      member.isAdded = false;
-      member.isReAdded = false;
-      member.wasJoining = BootRow.isJoining(row);
-      clearLeader(fold, row.a);
-      fold.count = Math.max(fold.count, row.a);
-      member.since = row.time;
-      member.changedAt = row.time;
-      fold.topology++;
-      break;
-    case ROW_KIND.stop:
-      member.ending = StopRow.reason(row);
-      if (member.role === 'leader') fold.leadershipChangedAt = row.time;
-      member.termAgeAtStop = termAgeAtStop(fold, member, row);
-      if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
-      // The process has exited before it booted.
-      if (isFailedStart(member.ending) || (member.ending === 'removed' && member.health !== 'up')) member.startedAt = undefined;
-      stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
-      if (isFailedStart(member.ending)) wipeMember(member);
-      break;
-    case ROW_KIND.role:
-      foldRole(fold, member, row);
-      break;
-    case ROW_KIND.timer:
-      member.timerAt = TimerRow.remaining(row) === 0 ? 0 : row.time + TimerRow.remaining(row);
-      member.timerFrom = member.timerAt === 0 ? 0 : member.timerAt - TimerRow.duration(row);
-      member.timeoutTicks = TimerRow.timeoutTicks(row);
-      break;
-    case ROW_KIND.append:
-      // Two boots in one instant have their rows interleaved, so each entry is reported twice.
-      if (row.index >= member.log.start && row.index < member.log.end) chunkTruncate(member.log, row.index);
-      for (let i = 0; i < AppendRow.count(row); i++) chunkPush(member.log, row.term);
-      // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
-      if (!AppendRow.isFromDisk(row) && member.role !== 'follower')
-        linkCalls(fold, row, textsOf(context, member.generation, row.time));
-      else if (isCurrent) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
-      break;
-    case ROW_KIND.truncate:
-      if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
-      member.truncation = { at: row.time, index: row.index, term: chunkAt(member.log, row.index) ?? 0 };
-      noteDiscarded(member, row.index, row.time);
-      chunkTruncate(member.log, row.index);
-      member.durableIndex = Math.min(member.durableIndex, row.index - 1);
-      break;
-    case ROW_KIND.durable:
-      member.durableIndex = row.index;
-      break;
-    case ROW_KIND.commit:
-      member.commitIndex = row.index;
-      if (!isCurrent) break;
-      extendCommitted(fold.committed, member.log, row.index);
-      foldInternalWrites(fold, row, textsOf(context, member.generation, row.time));
-      fold.highestCommitIndex = Math.max(fold.highestCommitIndex, row.index);
-      break;
-    case ROW_KIND.apply:
-      member.appliedIndex = row.index;
-      break;
-    case ROW_KIND.progress: {
-      const progress = {
-        match: row.index,
-        next: ProgressRow.nextIndex(row),
-        state: PROGRESS_STATES[ProgressRow.stateCode(row)] ?? 'probe',
-      };
-      member.progress[row.b - 1] = withRepair(progress, member.progress[row.b - 1], row.time);
-      break;
-    }
-    case ROW_KIND.snapshot:
-      if (isCurrent && !isReadBack(row)) noteDiscarded(member, firstConflict(fold, member), row.time);
-      member.log = createChunks<number>(row.index);
-      chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
-      member.firstIndex = row.index + 1;
-      if (isReadBack(row)) break;
-      member.snapshotsInstalled++;
-      member.lost = undefined;
-      break;
-    case ROW_KIND.compact:
-      // Entries that are committed and compacted in one step have this row before their commit row.
-      if (isCurrent) extendCommitted(fold.committed, member.log, row.index);
-      member.firstIndex = row.index + 1;
-      chunkDrop(member.log, row.index);
-      break;
-    case ROW_KIND.config:
-      member.config = configOf(row);
-      member.configAt = row.time;
-      if (isCurrent && member.config !== undefined) foldConfig(fold, member.config, member);
-      break;
-    case ROW_KIND.tally:
-      member.votes[row.b - 1] = TallyRow.isGranted(row) ? 'granted' : 'refused';
-      break;
-  }
+  ROW_EFFECTS[row.kind]?.(fold, member, row, context);
   // A crash in the instant of a start has its stop row before the rows of the boot, so it is applied again after each of them.
-  if (member.startedAt === undefined && member.health !== 'threw' && !isReadBack(row)) {
+  if (member.startedAt === undefined && member.health !== 'threw' && row.kind !== ROW_KIND.wipe && !isReadBack(row)) {
     stopMember(fold, member, member.since, 'stopped');
     if (member.isWiped) wipeMember(member);
   }
+}
+
+const ROW_EFFECTS: Readonly<Partial<Record<number, typeof foldMember>>> = {
+  [ROW_KIND.wipe](fold, member, row) {
+    member.wipedIndex = Math.max(member.wipedIndex ?? 0, logEnd(member.log));
+    wipeMember(member);
+    foldLossByWipe(fold, row.time);
+  },
+  [ROW_KIND.boot](fold, member, row) {
+    member.generation = BootRow.generation(row);
+    if (BootRow.isForced(row)) beginNewCluster(fold, row);
+    member.health = 'up';
+    member.role = 'follower';
+    member.refusals = [];
+    member.termIncreasedAt = undefined;
+    member.lostVotes = undefined;
+    member.unsentRefusals = undefined;
+    member.elected = undefined;
+    member.log = emptyLog();
+    member.commitIndex = BootRow.commitIndex(row);
+    if (isCurrent(fold, member)) fold.highestCommitIndex = Math.max(fold.highestCommitIndex, member.commitIndex);
+    member.appliedIndex = 0;
+    member.durableIndex = 0;
+    member.firstIndex = 1;
+    member.hasStarted = true;
+    member.isAdded = false;
+    member.isReAdded = false;
+    member.wasJoining = BootRow.isJoining(row);
+    clearLeader(fold, row.a);
+    fold.count = Math.max(fold.count, row.a);
+    member.since = row.time;
+    member.changedAt = row.time;
+    fold.topology++;
+  },
+  [ROW_KIND.stop](fold, member, row) {
+    member.ending = StopRow.reason(row);
+    if (member.role === 'leader') fold.leadershipChangedAt = row.time;
+    member.termAgeAtStop = termAgeAtStop(fold, member, row);
+    if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
+    // The process has exited before it booted.
+    if (isFailedStart(member.ending) || (member.ending === 'removed' && member.health !== 'up')) member.startedAt = undefined;
+    stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
+    if (isFailedStart(member.ending)) wipeMember(member);
+  },
+  [ROW_KIND.role]: foldRole,
+  [ROW_KIND.timer](_, member, row) {
+    member.timerAt = TimerRow.remaining(row) === 0 ? 0 : row.time + TimerRow.remaining(row);
+    member.timerFrom = member.timerAt === 0 ? 0 : member.timerAt - TimerRow.duration(row);
+    member.timeoutTicks = TimerRow.timeoutTicks(row);
+  },
+  [ROW_KIND.append](fold, member, row, context) {
+    // Two boots in one instant have their rows interleaved, so each entry is reported twice.
+    if (row.index >= member.log.start && row.index < member.log.end) chunkTruncate(member.log, row.index);
+    for (let i = 0; i < AppendRow.count(row); i++) chunkPush(member.log, row.term);
+    // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
+    if (!AppendRow.isFromDisk(row) && member.role !== 'follower')
+      linkCalls(fold, row, textsOf(context, member.generation, row.time));
+    else if (isCurrent(fold, member)) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
+  },
+  [ROW_KIND.truncate](_, member, row) {
+    member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
+    if (row.index <= (member.lost?.from ?? 0)) member.lost = undefined;
+    member.truncation = { at: row.time, index: row.index, term: chunkAt(member.log, row.index) ?? 0 };
+    noteDiscarded(member, row.index, row.time);
+    chunkTruncate(member.log, row.index);
+    member.durableIndex = Math.min(member.durableIndex, row.index - 1);
+  },
+  [ROW_KIND.durable](_, member, row) {
+    member.durableIndex = row.index;
+  },
+  [ROW_KIND.commit](fold, member, row, context) {
+    member.commitIndex = row.index;
+    if (!isCurrent(fold, member)) return;
+    extendCommitted(fold.committed, member.log, row.index);
+    foldInternalWrites(fold, row, textsOf(context, member.generation, row.time));
+    fold.highestCommitIndex = Math.max(fold.highestCommitIndex, row.index);
+  },
+  [ROW_KIND.apply](_, member, row) {
+    member.appliedIndex = row.index;
+  },
+  [ROW_KIND.progress](_, member, row) {
+    const progress = {
+      match: row.index,
+      next: ProgressRow.nextIndex(row),
+      state: PROGRESS_STATES[ProgressRow.stateCode(row)] ?? 'probe',
+    };
+    member.progress[row.b - 1] = withRepair(progress, member.progress[row.b - 1], row.time);
+  },
+  [ROW_KIND.snapshot](fold, member, row) {
+    member.highestRemovedIndex = Math.max(member.highestRemovedIndex ?? 0, logEnd(member.log));
+    if (isCurrent(fold, member) && !isReadBack(row)) noteDiscarded(member, firstConflict(fold, member), row.time);
+    member.log = createChunks<number>(row.index);
+    chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
+    member.firstIndex = row.index + 1;
+    if (isReadBack(row)) return;
+    member.snapshotsInstalled++;
+    member.lost = undefined;
+  },
+  [ROW_KIND.compact](fold, member, row) {
+    // Entries that are committed and compacted in one step have this row before their commit row.
+    if (isCurrent(fold, member)) extendCommitted(fold.committed, member.log, row.index);
+    member.firstIndex = row.index + 1;
+    chunkDrop(member.log, row.index);
+  },
+  [ROW_KIND.config](fold, member, row) {
+    member.config = configOf(row);
+    member.configAt = row.time;
+    if (isCurrent(fold, member) && member.config !== undefined) foldConfig(fold, member.config, member);
+  },
+  [ROW_KIND.tally](_, member, row) {
+    member.votes[row.b - 1] = TallyRow.isGranted(row) ? 'granted' : 'refused';
+  },
+};
+
+/** The commits of a member of a replaced cluster, or of one with lost entries, are no part of the frame's committed log. */
+function isCurrent({ newCluster }: Fold, { generation, lost }: FoldedMember): boolean {
+  return generation === (newCluster?.generation ?? 0) && lost === undefined;
 }
 
 /** The most entries of one discard that are remembered. */
