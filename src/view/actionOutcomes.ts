@@ -1,5 +1,15 @@
 /** Summarizes from the recorded rows what each action of a run led to, so that runs with different timing can be compared. */
-import { type Action, EndRow, isWorkloadCall, OUTCOME_CODE, ROW_KIND, RoleRow, SnapshotRow, StopRow } from '../sim/index.ts';
+import {
+  type Action,
+  EndRow,
+  isWorkloadCall,
+  OUTCOME_CODE,
+  ROW_KIND,
+  RoleRow,
+  type Row,
+  SnapshotRow,
+  StopRow,
+} from '../sim/index.ts';
 import { describeAction } from './fold/faults/table.ts';
 import { recordedRow } from './fold/rowStore.ts';
 import type { Recording } from './fold/traceRecording.ts';
@@ -44,61 +54,62 @@ export function outcomesOf(recording: Recording): RunOutcomes {
   const actions: ActionOutcome[] = [];
   const byCall = new Map<number, ActionOutcome>();
   const leaders = new Set<number>();
-  /** The start times of the workload's open requests, and the number that have succeeded since the last action. */
+  /** The start times of the workload's open requests, and the number that have succeeded in the period. */
   const startedAt = new Map<number, number>();
   let successes = 0;
   let firstLeader = 0;
   let term = 0;
-  for (let position = recording.first; position < recording.count; position++) {
-    const row = recordedRow(recording, position);
-    const action = row.kind === ROW_KIND.action ? recording.actions.get(row.ref) : undefined;
-    const description = action && describeAction(action);
-    if (action !== undefined && description !== undefined) {
+  let period = emptyPeriod(0); // Each action begins a period. The one before the first action is not reported.
+  const counters: Partial<Record<number, (row: Row) => void>> = {
+    [ROW_KIND.action]: ({ ref, time }) => {
+      const action = recording.actions.get(ref);
+      const description = action && describeAction(action);
+      if (action === undefined || description === undefined) return;
       if (actions.length === 0) firstLeader = [...leaders].at(-1) ?? 0;
-      const outcome = emptyOutcome(row.time, action, description);
+      const outcome = { ...emptyPeriod(time), action, description };
       actions.push(outcome);
+      period = outcome;
       successes = 0;
       if (action.type === 'call') byCall.set(action.call, outcome);
-    }
-    const isElected = row.kind === ROW_KIND.role && RoleRow.isLeader(row) && !leaders.has(row.a);
-    if (isElected) leaders.add(row.a);
-    else if (row.kind === ROW_KIND.stop || (row.kind === ROW_KIND.role && !RoleRow.isLeader(row))) leaders.delete(row.a);
-    const termIncrease = row.kind === ROW_KIND.role ? Math.max(0, row.term - term) : 0;
-    term += termIncrease;
-    const request = row.kind === ROW_KIND.end ? byCall.get(row.ref) : undefined;
-    if (request !== undefined) {
-      request.result = RESULTS[EndRow.outcomeCode(row)] ?? 'error';
-      if (request.result === 'ok') request.requestTime = row.time - request.at;
-    }
-    const last = actions.at(-1);
-    if (last === undefined) continue;
-    last.terms += termIncrease;
-    last.leaders = leaders.size;
-    if (isElected) last.electionTime ??= row.time - last.at;
-    if (row.kind === ROW_KIND.stop && StopRow.reason(row) !== 'crash') last.exits++;
-    if (row.kind === ROW_KIND.snapshot && SnapshotRow.isFromLeader(row)) last.snapshots = true;
-    if (row.kind === ROW_KIND.compact) last.compacts = true;
-    if (row.kind === ROW_KIND.call && isWorkloadCall(row.ref) && !startedAt.has(row.ref)) startedAt.set(row.ref, row.time);
-    if (row.kind !== ROW_KIND.end || !isWorkloadCall(row.ref)) continue;
-    if (EndRow.outcomeCode(row) === OUTCOME_CODE.ok) {
-      const mean = last.workloadTime ?? 0;
-      last.workloadTime = mean + (row.time - (startedAt.get(row.ref) ?? row.time) - mean) / ++successes;
-    } else if (EndRow.outcomeCode(row) !== OUTCOME_CODE.canceled) last.workloadFails = true;
-    startedAt.delete(row.ref);
+    },
+    [ROW_KIND.role]: (row) => {
+      if (RoleRow.isLeader(row) && !leaders.has(row.a)) period.electionTime ??= row.time - period.at;
+      if (RoleRow.isLeader(row)) leaders.add(row.a);
+      else leaders.delete(row.a);
+      period.terms += Math.max(0, row.term - term);
+      term = Math.max(term, row.term);
+    },
+    [ROW_KIND.stop]: (row) => {
+      leaders.delete(row.a);
+      if (StopRow.reason(row) !== 'crash') period.exits++;
+    },
+    [ROW_KIND.snapshot]: (row) => (period.snapshots ||= SnapshotRow.isFromLeader(row)),
+    [ROW_KIND.compact]: () => (period.compacts = true),
+    [ROW_KIND.call]: ({ ref, time }) => {
+      if (isWorkloadCall(ref) && !startedAt.has(ref)) startedAt.set(ref, time);
+    },
+    [ROW_KIND.end]: (row) => {
+      const result = RESULTS[EndRow.outcomeCode(row)] ?? 'error';
+      const request = byCall.get(row.ref);
+      if (request !== undefined) request.result = result;
+      if (request?.result === 'ok') request.requestTime = row.time - request.at;
+      if (!isWorkloadCall(row.ref)) return;
+      if (result === 'ok') {
+        const mean = period.workloadTime ?? 0;
+        period.workloadTime = mean + (row.time - (startedAt.get(row.ref) ?? row.time) - mean) / ++successes;
+      } else if (result !== 'canceled') period.workloadFails = true;
+      startedAt.delete(row.ref);
+    },
+  };
+  for (let position = recording.first; position < recording.count; position++) {
+    const row = recordedRow(recording, position);
+    counters[row.kind]?.(row);
+    period.leaders = leaders.size;
   }
   return { firstLeader, actions };
 }
 
-function emptyOutcome(at: number, action: Action, description: ActionDescription): ActionOutcome {
+function emptyPeriod(at: number): Omit<ActionOutcome, 'action' | 'description'> {
   const counts = { terms: 0, leaders: 0, exits: 0, snapshots: false, compacts: false, workloadFails: false };
-  return {
-    at,
-    action,
-    description,
-    result: 'open',
-    requestTime: undefined,
-    electionTime: undefined,
-    workloadTime: undefined,
-    ...counts,
-  };
+  return { at, result: 'open', requestTime: undefined, electionTime: undefined, workloadTime: undefined, ...counts };
 }
