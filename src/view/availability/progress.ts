@@ -75,43 +75,50 @@ function newerVoters(model: Model, candidate: MemberFrame): readonly MemberFrame
   return guarantees(model, 'upToDateCheck') ? voters.filter((voter) => hasNewerLog(voter, candidate)) : [];
 }
 
+/** The kinds of flight and the types of message in each round of an election. */
+const ROUNDS = {
+  preVote: { request: 'preVote', grant: 'preVoteGranted', refusal: 'preVoteRefused', ask: 'MsgPreVote', reply: 'MsgPreVoteResp' },
+  vote: { request: 'vote', grant: 'voteGranted', refusal: 'voteRefused', ask: 'MsgVote', reply: 'MsgVoteResp' },
+} as const;
+
 /** Whether a candidate gets the votes of a quorum, or a pre-candidate its pre-votes, before its election timer expires. */
 export function winsCampaign(model: Model, candidate: MemberFrame): Answer {
   if (!guarantees(model, 'voteQuorum') || mayHaveUnread(model, candidate)) return 'uncertain';
-  const isPreVote = candidate.role === 'preCandidate';
-  const term = campaignTerm(candidate);
-  const [request, grant, refusal] = isPreVote
-    ? (['preVote', 'preVoteGranted', 'preVoteRefused'] as const)
-    : (['vote', 'voteGranted', 'voteRefused'] as const);
-  const isOfTerm = (flight: Flight) => flight.term === term;
-  const newer = newerVoters(model, candidate);
-  const isUnsent = candidate.votes[candidate.ordinal - 1] !== 'granted';
-  const grants = (voter: MemberFrame): Answer => {
-    const received = candidate.votes[voter.ordinal - 1];
-    if (received === 'granted' || isInFlight(model, grant, voter, candidate, isOfTerm)) return 'yes';
-    const isAsked = isInFlight(model, request, candidate, voter, isOfTerm);
-    // A candidate sends its requests after its fsync. Until then, any refusal answers an earlier campaign.
-    const hasRefused =
-      (isPreVote || !isUnsent) &&
-      (isInFlight(model, refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal));
-    const responds = delivers(model, isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', voter, candidate);
-    if (received === 'refused' || responds === 'no' || (hasRefused && !isAsked)) return 'no';
-    const lost = lostVoteOf(candidate, voter);
-    if (lost?.isGrant) return isAsked || mayHaveUnread(model, voter) ? 'uncertain' : 'no';
-    if (voter.term === term && voter.vote === candidate.ordinal) return isPreVote ? 'uncertain' : 'yes';
-    if (voter === candidate) return 'yes';
-    const hasVoted = voter.term === term && voter.vote !== 0 && guarantees(model, 'safety');
-    const isLost =
-      !isAsked && (lost !== undefined || delivers(model, isPreVote ? 'MsgPreVote' : 'MsgVote', candidate, voter) === 'no');
-    if (mayHaveUnread(model, voter)) return 'uncertain';
-    if (isLost || hasVoted || voter.term > term || newer.includes(voter)) return 'no';
-    return (isAsked || (isUnsent && !isPreVote)) && !hasRefused && voter.term < term && !mayHearLeader(model, voter)
-      ? 'yes'
-      : 'uncertain';
-  };
-  if (!mayHaveQuorum(model, candidate, (voter) => grants(voter) !== 'no')) return 'no';
-  const granting = groupOf(model, candidate).filter((voter) => grants(voter) === 'yes');
+  if (!mayHaveQuorum(model, candidate, (voter) => getsVote(model, candidate, voter) !== 'no')) return 'no';
+  const granting = groupOf(model, candidate).filter((voter) => getsVote(model, candidate, voter) === 'yes');
   return hasQuorum(configOf(model, candidate), granting) && isUndisturbed(model, candidate) ? 'yes' : 'uncertain';
+}
+
+/** Looks for one vote in the candidate's tally, then in a response, then at the voter, and last at the request for it. */
+function getsVote(model: Model, candidate: MemberFrame, voter: MemberFrame): Answer {
+  const isPreVote = candidate.role === 'preCandidate';
+  const round = isPreVote ? ROUNDS.preVote : ROUNDS.vote;
+  const term = campaignTerm(candidate);
+  const isOfTerm = (flight: Flight) => flight.term === term;
+  const received = candidate.votes[voter.ordinal - 1];
+  if (received === 'granted' || isInFlight(model, round.grant, voter, candidate, isOfTerm)) return 'yes';
+  const isAsked = isInFlight(model, round.request, candidate, voter, isOfTerm);
+  // A candidate sends its requests after its fsync. Until then, any refusal answers an earlier campaign.
+  const isUnsent = !isPreVote && candidate.votes[candidate.ordinal - 1] !== 'granted';
+  const hasRefused =
+    !isUnsent &&
+    (isInFlight(model, round.refusal, voter, candidate) || candidate.refusals.some((each) => each.voter === voter.ordinal));
+  if (delivers(model, round.reply, voter, candidate) === 'no' || received === 'refused' || (hasRefused && !isAsked)) return 'no';
+  const lost = lostVoteOf(candidate, voter);
+  if (lost?.isGrant) return isAsked || mayHaveUnread(model, voter) ? 'uncertain' : 'no';
+  if (voter.term === term && voter.vote === candidate.ordinal) return isPreVote ? 'uncertain' : 'yes';
+  if (voter === candidate) return 'yes';
+  const isLost = !isAsked && (lost !== undefined || delivers(model, round.ask, candidate, voter) === 'no');
+  if (mayHaveUnread(model, voter)) return 'uncertain';
+  return isLost ? 'no' : grantsRequest(model, candidate, voter, (isAsked || isUnsent) && !hasRefused);
+}
+
+/** Applies the voter's rules of Raft §5.2 and §5.4.1. `isAwaited` means that the request is still to come, and none was refused. */
+function grantsRequest(model: Model, candidate: MemberFrame, voter: MemberFrame, isAwaited: boolean): Answer {
+  const term = campaignTerm(candidate);
+  const hasVoted = voter.term === term && voter.vote !== 0 && guarantees(model, 'safety');
+  if (hasVoted || voter.term > term || newerVoters(model, candidate).includes(voter)) return 'no';
+  return isAwaited && voter.term < term && !mayHearLeader(model, voter) ? 'yes' : 'uncertain';
 }
 
 /** With CheckQuorum, a member ignores candidates for an election timeout after it has heard its leader. Thesis §4.2.3. */
