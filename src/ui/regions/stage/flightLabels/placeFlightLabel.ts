@@ -50,21 +50,26 @@ export interface PlacedFlightLabel extends FlightLabel {
 const SAMPLES = 8;
 const MAX_COPIES = 4;
 const DIRECTIONS = [0, 180, 90, 270, 45, 135, 225, 315, 20, 160, 200, 340].map((degrees) => polar(1, degrees));
-/** From the centre of a mark to its label, in marks. */
-const DISTANCES = { playing: [0.55, 1.1], paused: [0.55, 1.1, 1.8, 2.8, 4.2] } as const;
 /** The cost of each flaw, as a distance from the mark, in marks. */
-const COST = {
-  hiddenMark: 4,
-  onOtherLink: 4,
-  // While playing, there is no time to follow the label's line, so the message would seem to have crossed.
-  behindWall: { playing: Number.POSITIVE_INFINITY, paused: 3 },
-  lostCopy: 2,
-  change: 1,
-} as const;
-/** Clearance from other labels. While playing it also allows for the movement between two samples; px. */
-const MARGIN = { playing: 6, paused: 2 } as const;
+const COST = { hiddenMark: 4, onOtherLink: 4, lostCopy: 2, change: 1 } as const;
+/**
+ * `distances` are from the centre of a mark to its label, in marks. A label keeps `margin` px from other labels, and `slack` px
+ * from the rest, which allows for the movement between two samples. `behindWall` is a cost. During playback there is no time to
+ * follow the label's line, so the message would seem to have crossed the wall.
+ */
+const PLAYING = { distances: [0.55, 1.1], margin: 6, slack: 2, behindWall: Number.POSITIVE_INFINITY };
+const PAUSED = { distances: [0.55, 1.1, 1.8, 2.8, 4.2], margin: 2, slack: 0, behindWall: 3 };
 /** How far the bars of a cut link reach from their centre, px. */
 const CUT_MARK_RADIUS = 12;
+
+/** This is the scene for the label of one group. `occupied` includes the members' crowns and texts. */
+interface Surroundings extends FlightLabelScene {
+  readonly mode: typeof PLAYING;
+  /** On another link of the same member, the label would be read as a message on that link. */
+  readonly otherLinks: readonly Segment[];
+}
+
+type Sample = ReturnType<typeof samplesOf>[number];
 
 /** Undefined if there is no room. */
 export function placeFlightLabel(
@@ -73,30 +78,29 @@ export function placeFlightLabel(
   others: readonly FlightLabel[],
   previous: PlacedFlightLabel | undefined,
 ): PlacedFlightLabel | undefined {
-  const { layout, walls } = scene;
+  const { layout } = scene;
   const occupied = [...scene.occupied, ...layout.members.map((member) => crownAndTextRect(layout, member))];
-  const mode = scene.isPlaying ? 'playing' : 'paused';
+  const mode = scene.isPlaying ? PLAYING : PAUSED;
   const candidateAt = (offset: Point, size: Box) => ({
     offset,
     distance: distanceTo(rectAround(offset, size), { x: 0, y: 0 }) / layout.glyph,
   });
   const forms = formsOf(group, layout).map(({ cost, ...form }) => ({ form, formCost: cost }));
   const candidatesNear = memoize((form: Box) =>
-    DISTANCES[mode].flatMap((distance) =>
+    mode.distances.flatMap((distance) =>
       DIRECTIONS.map((each) => candidateAt(offsetOf(form, each, distance * layout.glyph), form)),
     ),
   );
   const middle = meanOf(layout.members);
-  // On another link of the same member, the label would be read as a message on that link.
   const otherLinks = memberPairs(placedOrdinals(layout))
     .filter((pair) => group.flights.some(({ kind, from, to }) => pair.includes(isReply(kind) ? to : from)))
     .filter((pair) => !group.flights.some(({ from, to }) => pair.includes(from) && pair.includes(to)))
     .map(([a, b]) => linkSegment(layout, a, b));
+  const around: Surroundings = { ...scene, occupied, mode, otherLinks };
   let best: PlacedFlightLabel | undefined;
   let bestCost = Number.POSITIVE_INFINITY;
-  for (const flight of copiesOf(group, previous)) {
+  for (const { flight, entryTerm, copyCost } of copiesOf(group, previous)) {
     const samples = samplesOf(flight, scene, others);
-    const entryTerm = flight.kind === 'append' ? flight.entryTerm : undefined;
     const halfway = samples[Math.floor(samples.length / 2)]?.mark ?? middle;
     for (const [formIndex, { form, formCost }] of forms.entries()) {
       if (formCost >= bestCost) continue;
@@ -104,41 +108,51 @@ export function placeFlightLabel(
       const inMiddle = candidateAt({ x: middle.x - halfway.x, y: middle.y - halfway.y }, form);
       for (const [offsetIndex, { offset, distance }] of [...candidatesNear(form), inMiddle].entries()) {
         const choice = `${flight.id} ${formIndex} ${offsetIndex}`;
-        let cost = formCost + (flight.lostAt === undefined ? 0 : COST.lostCopy) + (choice === previous?.choice ? 0 : COST.change);
-        if (cost + distance >= bestCost) continue;
-        const stops = samples.map(({ time, mark, labels }) => {
-          const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
-          const spaced = grow(rect, MARGIN[mode]);
-          const isFree =
-            isClear(layout, occupied, scene.isPlaying ? grow(rect, 2) : rect) &&
-            !coversCut(rect, scene) &&
-            !crossesMember(leaderLine(rect, mark), layout);
-          return isFree && !labels.some((other) => rectsOverlap(spaced, other)) ? { time, x: rect.x, y: rect.y } : undefined;
-        });
-        const [start, end] = longestRun(stops);
-        if (start === undefined || end === undefined) continue;
-        const label = { ...form, flight: flight.id, entryTerm, start, end, choice };
-        for (const { time, mark, marks, labels } of samples) {
-          const rect = labelRectAt(label, time);
-          const crossed = otherLinks.filter(
-            (link) => rectCrossesSegment(rect, link) || crossing({ from: mark, to: centreOf(rect) }, link),
-          );
-          const flaws =
-            (labels.some((other) => rectsOverlap(grow(rect, MARGIN[mode]), other)) ? Number.POSITIVE_INFINITY : 0) +
-            COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
-            COST.onOtherLink * Math.sqrt(crossed.length) +
-            (walls.some((wall) => crossing({ from: mark, to: centreOf(rect) }, wall) !== undefined) ? COST.behindWall[mode] : 0);
-          cost += (distanceTo(rect, mark) / layout.glyph + flaws) / samples.length;
-          if (cost >= bestCost) break;
-        }
-        if (cost < bestCost) {
-          best = label;
-          bestCost = cost;
-        }
+        const choiceCost = formCost + copyCost + (choice === previous?.choice ? 0 : COST.change);
+        const path = choiceCost + distance < bestCost && freePath(form, offset, samples, around);
+        if (!path) continue;
+        const label = { ...form, flight: flight.id, entryTerm, ...path, choice };
+        const add = (sum: number, at: Sample) => (sum < bestCost ? sum + costAt(label, at, around) / samples.length : sum);
+        const cost = samples.reduce(add, choiceCost);
+        if (cost >= bestCost) continue;
+        best = label;
+        bestCost = cost;
       }
     }
   }
   return best;
+}
+
+/** The longest part of the flight along which a label at this offset covers nothing; undefined if it is nowhere free. */
+function freePath(form: Box, offset: Point, samples: readonly Sample[], around: Surroundings) {
+  const { layout, occupied, mode } = around;
+  const stops = samples.map(({ time, mark, labels }) => {
+    const rect = rectAround({ x: mark.x + offset.x, y: mark.y + offset.y }, form);
+    const spaced = grow(rect, mode.margin);
+    const isFree =
+      isClear(layout, occupied, grow(rect, mode.slack)) &&
+      !coversCut(rect, around) &&
+      !crossesMember(leaderLine(rect, mark), layout);
+    return isFree && !labels.some((other) => rectsOverlap(spaced, other)) ? { time, x: rect.x, y: rect.y } : undefined;
+  });
+  const [start, end] = longestRun(stops);
+  return start && end && { start, end };
+}
+
+/** The label's distance from its mark at one time, with the cost of its flaws; in marks. */
+function costAt(
+  label: FlightLabel,
+  { time, mark, marks, labels }: Sample,
+  { layout, walls, otherLinks, mode }: Surroundings,
+): number {
+  const rect = labelRectAt(label, time);
+  if (labels.some((other) => rectsOverlap(grow(rect, mode.margin), other))) return Number.POSITIVE_INFINITY;
+  const line = { from: mark, to: centreOf(rect) };
+  const flaws =
+    COST.hiddenMark * marks.filter((each) => distanceTo(rect, each) < layout.glyph * 0.4).length +
+    COST.onOtherLink * Math.sqrt(otherLinks.filter((link) => rectCrossesSegment(rect, link) || crossing(line, link)).length) +
+    (walls.some((wall) => crossing(line, wall) !== undefined) ? mode.behindWall : 0);
+  return distanceTo(rect, mark) / layout.glyph + flaws;
 }
 
 function coversCut(rect: Rect, { layout, walls, cutMarks }: FlightLabelScene): boolean {
@@ -158,9 +172,14 @@ function crossesMember(line: Segment, layout: StageLayout): boolean {
 }
 
 /** The copies that may carry the label, starting with the one that has it. */
-function copiesOf({ flights }: FlightGroup, previous: FlightLabel | undefined): readonly Flight[] {
+function copiesOf({ flights }: FlightGroup, previous: FlightLabel | undefined) {
   const rank = (flight: Flight) => (flight.id === previous?.flight ? 0 : flight.lostAt === undefined ? 1 : 2);
-  return flights.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_COPIES);
+  const copies = flights.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_COPIES);
+  return copies.map((flight) => ({
+    flight,
+    entryTerm: flight.kind === 'append' ? flight.entryTerm : undefined,
+    copyCost: flight.lostAt === undefined ? 0 : COST.lostCopy,
+  }));
 }
 
 /** Where a message, all marks and the other labels are, from now until it stops or arrives. */
