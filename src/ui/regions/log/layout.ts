@@ -138,6 +138,16 @@ export interface LogLayout extends IndexRange {
 /** The characters of the wide columns, by index. */
 type WideColumns = ReadonlyMap<number, number>;
 
+/** A row grants width to its columns in the order in which they ask for it. */
+interface RowSpace {
+  /** Returns the columns in view that have such an entry and are neither wide nor folded, the newest first. */
+  having(test: (entry: EntryText) => boolean): number[];
+  /** Gives a column up to `limit` characters, if the marked indexes stay in view, or with `keepsRange` the whole range. */
+  widen(index: number, limit: number, keepsRange?: boolean): void;
+  /** Pads the narrow columns, if the range then stays in view. */
+  pad(): void;
+}
+
 /** Factor on the text size and the row height. */
 export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number {
   return Math.max(1, Math.min(MAX_SCALE, width / (SCALE_FROM * font)));
@@ -145,7 +155,7 @@ export function scaleOf({ width, font }: Pick<LogBox, 'width' | 'font'>): number
 
 /** Columns are never stretched to fill the row, so a new entry moves the others only if it needs their space. */
 export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request: LogRequest): LogLayout {
-  const { mode = 'auto', namesNoop = true, namesAnyKind = true, namesInternal = false, hasNotes = true, startUp = 0 } = request;
+  const { mode = 'auto', namesAnyKind = true, hasNotes = true, startUp = 0 } = request;
   const { hasCommitColumn = true, hasDiscarded = false, runs = [], marked = [], cellSize } = request;
   const range = { ...request.range, first: Math.max(startUp, request.range.first) };
   const windowOf = (columns: number): IndexRange => {
@@ -159,16 +169,11 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const tight = Math.max(minPitch(font, term), cellSize?.pitch ?? 0);
   const spare = box.width - cellsAt - lengthOf(range) * tight;
   const isFixed = cellSize !== undefined && spare >= 0;
-  const discardedFit = {
-    font,
-    term,
-    pitch: isFixed ? DISCARDED_SHARE * tight : 0,
-    room: isFixed ? spare : Number.POSITIVE_INFINITY,
-  };
-  const discarded = hasDiscarded ? discardedColumn(frame, messages, discardedFit, request.clearedAt) : undefined;
+  const discardedFit = isFixed ? { pitch: DISCARDED_SHARE * tight, room: spare } : { pitch: 0, room: Number.POSITIVE_INFINITY };
+  const discarded = hasDiscarded ? discardedColumn(frame, messages, { ...discardedFit, font, term }, request.clearedAt) : undefined;
   const room = box.width - cellsAt - (discarded?.width ?? 0);
   const folds = startUp > 0 ? [{ first: 1, last: startUp }, ...runs] : runs;
-  const foldAt = (index: number) => folds.find((fold) => covers(fold, { first: index, last: index }));
+  const foldAt = (index: number) => folds.find((fold) => contains(fold, index));
   const foldedCount = runs.reduce((sum, run) => sum + lengthOf(run), 0);
   const widePitch = (chars: number) => Math.max(tight, textPitch(font, term, chars, cellSize?.termFont));
   // Large cells are followed by one empty column, at which a nextIndex can point.
@@ -187,20 +192,27 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     let count = Math.max(1, Math.min(maxCount, wide.size + foldedCount + Math.floor(rest / pitch)));
     while (count > 1 && !fits(windowOf(count))) count--;
     const window = windowOf(count);
-    return fits(window) && [...wide.keys()].every((index) => covers(window, { first: index, last: index })) ? window : undefined;
+    return fits(window) && [...wide.keys()].every((index) => contains(window, index)) ? window : undefined;
   };
 
   const named = namedWithText(frame, namesAnyKind).filter((index) => index > startUp);
   let wide: WideColumns = new Map();
   let pitch = tight;
   const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
-  const widen = (indexes: readonly number[], limit: number, keepsRange: boolean) => {
-    const next = new Map([...wide, ...indexes.map((index) => [index, charsAt(index, limit)] as const)]);
-    const window = windowWith(next, pitch);
-    const showsMarked = window !== undefined && marked.every((index) => covers(window, { first: index, last: index }));
-    if (keepsRange ? showsRange(window) : showsMarked) wide = next;
+  const space: RowSpace = {
+    having(test) {
+      const inView = indexesOf(windowWith(wide, pitch) ?? windowOf(1));
+      return inView.filter((index) => !foldAt(index) && !wide.has(index) && entriesAt(frame, index).some(test)).reverse();
+    },
+    widen(index, limit, keepsRange) {
+      const next = new Map(wide).set(index, charsAt(index, limit));
+      const window = windowWith(next, pitch);
+      if (keepsRange ? showsRange(window) : window && marked.every((each) => contains(window, each))) wide = next;
+    },
+    pad() {
+      if (showsRange(windowWith(wide, tight + PADDING * font))) pitch = tight + PADDING * font;
+    },
   };
-  const inView = () => indexesOf(windowWith(wide, pitch) ?? windowOf(1));
 
   if (mode === 'texts') {
     for (let count = 1; count <= Math.min(capacity, range.last); count++) {
@@ -208,33 +220,8 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
       if (count > 1 && [...next.values()].reduce((sum, chars) => sum + widePitch(chars), 0) > room) break;
       wide = next;
     }
-  } else if (cellSize !== undefined) {
-    const lastGiven = inView().findLast((index) => entriesAt(frame, index).some(isPlaceholder)) ?? 0;
-    const writes = inView().filter((index) => index > lastGiven && entriesAt(frame, index).some(isWrite));
-    for (const index of writes.reverse().slice(0, isFixed ? undefined : 1)) {
-      widen([index], BADGE_CHARS, isFixed);
-      widen([index], FAIR_CHARS, isFixed);
-    }
-  } else {
-    for (const index of named.slice(0, 1)) widen([index], FAIR_CHARS, false);
-    // The first two, which in a partition are the writes of its sides, share the row before either is lengthened.
-    const important = importantIndexes(frame, MAX_IMPORTANT);
-    for (const index of important.slice(0, 2)) widen([index], FAIR_CHARS, false);
-    const having = (test: (entry: EntryText) => boolean) =>
-      inView().filter((index) => foldAt(index) === undefined && !wide.has(index) && entriesAt(frame, index).some(test));
-    for (const index of having(
-      ({ kind, index }) => namesNoop && kind === 'noop' && index > range.last - foldedCount - RECENT_ENTRIES,
-    ).slice(-1))
-      widen([index], FAIR_CHARS, important.length === 0);
-    for (const index of new Set([...named, ...important])) {
-      widen([index], FAIR_CHARS, false);
-      widen([index], MAX_CHARS, false);
-    }
-    const roomy = tight + PADDING * font;
-    if (showsRange(windowWith(wide, roomy))) pitch = roomy;
-    for (const index of having(isWrite).reverse()) widen([index], MAX_CHARS, true);
-    if (namesInternal) for (const index of having((entry) => !isPlaceholder(entry)).reverse()) widen([index], MAX_CHARS, true);
-  }
+  } else if (cellSize !== undefined) widenNewWrites(space, isFixed);
+  else widenByImportance(space, frame, named, range.last - foldedCount - RECENT_ENTRIES, request);
 
   const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));
   const columns = indexesOf(window).map((index): LogColumn => {
@@ -246,6 +233,34 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     return { width: widePitch(chars), chars, isNamed: namesAnyKind && named.includes(index) };
   });
   return { ...window, columns, font, cellsAt, commitWidth, discarded };
+}
+
+/** Among large cells, the writes after the given entries show their commands. If the row is too short, only the newest does. */
+function widenNewWrites({ having, widen }: RowSpace, isFixed: boolean): void {
+  const [lastGiven = 0] = having(isPlaceholder);
+  const writes = having(isWrite).filter((index) => index > lastGiven);
+  for (const index of writes.slice(0, isFixed ? undefined : 1)) {
+    widen(index, BADGE_CHARS, isFixed);
+    widen(index, FAIR_CHARS, isFixed);
+  }
+}
+
+/** @param lastOld a no-op up to this index is not named */
+function widenByImportance(space: RowSpace, frame: Frame, named: readonly number[], lastOld: number, request: LogRequest): void {
+  const { having, widen, pad } = space;
+  const { namesNoop = true, namesInternal = false } = request;
+  const important = importantIndexes(frame, MAX_IMPORTANT);
+  // The first two important entries, which in a partition are the writes of its sides, share the row before either is lengthened.
+  for (const index of [...named.slice(0, 1), ...important.slice(0, 2)]) widen(index, FAIR_CHARS);
+  const [noop] = having(({ kind, index }) => namesNoop && kind === 'noop' && index > lastOld);
+  if (noop !== undefined) widen(noop, FAIR_CHARS, important.length === 0);
+  for (const index of new Set([...named, ...important])) {
+    widen(index, FAIR_CHARS);
+    widen(index, MAX_CHARS);
+  }
+  pad();
+  for (const index of having(isWrite)) widen(index, MAX_CHARS, true);
+  if (namesInternal) for (const index of having((entry) => !isPlaceholder(entry))) widen(index, MAX_CHARS, true);
 }
 
 /** px */
@@ -346,6 +361,10 @@ export function minPitch(font: number, term: number): number {
 
 export function covers(outer: IndexRange, inner: IndexRange): boolean {
   return outer.first <= inner.first && outer.last >= inner.last;
+}
+
+function contains({ first, last }: IndexRange, index: number): boolean {
+  return first <= index && index <= last;
 }
 
 function lengthOf({ first, last }: IndexRange): number {
