@@ -20,6 +20,7 @@ import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import type { ChallengeEntry } from './builtInChallenges.ts';
 import { useIsWaitingToStart } from './ChallengeHeader.tsx';
 import { useChallengeTitle } from './ChallengeTitle.ts';
 import { ContinueButton } from './ContinueButton.tsx';
@@ -37,23 +38,25 @@ export interface TaskFold {
   readonly setKeptOpen: (isKeptOpen: boolean) => void;
 }
 
+const NEVER_FOLDED: TaskFold = { isFoldable: false, isFolded: false, setKeptOpen() {} };
+
 interface ChallengeBarProps {
   /** Only the task with the hint and a warning of the time limit, or with the verdict and its buttons. */
   readonly isBrief?: boolean;
   readonly fold?: TaskFold | undefined;
 }
 
-export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: ChallengeBarProps) {
+export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold = NEVER_FOLDED }: ChallengeBarProps) {
   const app = useApp();
   const texts = useMessages().challenge;
   const language = useLanguage();
   const session = challengeSessionOf(app);
   const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
-  const { challenge, owner, verdict, miss, isMissEarlier, hint } = state;
-  const { isFoldable = false, isFolded = false, setKeptOpen } = fold ?? {};
+  const { challenge, verdict, isMissEarlier, hint } = state;
+  const { isFoldable, isFolded, setKeptOpen } = fold;
   const outcome = verdict?.outcome;
   useEffect(() => {
-    if (outcome !== undefined) setKeptOpen?.(false);
+    if (outcome !== undefined) setKeptOpen(false);
   }, [outcome, setKeptOpen]);
   const isBrief = isAlwaysBrief || isFolded;
   const container = useRef<HTMLElement>(null);
@@ -62,19 +65,14 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
     const page = container.current?.ownerDocument;
     if (page !== undefined && isFocusFree(page)) takeFocus(container.current);
   }, []);
-  const { solution } = useDisclosure();
-  const drawn = useDrawn();
   const hintElement = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
   useEffect(() => {
     if (hint >= 0) scrollToShow(hintElement.current);
   }, [hint]);
-  const isWaiting = useIsWaitingToStart();
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   const builtIn = useBuiltInChallenge(challenge);
-  const isEmbedded = useArrangement((shown) => shown.isEmbedded);
-  const isFromPractice = useActivity(({ type }) => type === 'scene') && !isEmbedded;
   useTaskAnnouncement(challenge);
   // Feedback on an earlier step stays on screen, but spoken again it would sound as if the latest step were wrong.
   const isOutdated = isMissEarlier && verdict === undefined;
@@ -83,29 +81,14 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
   useAnnouncement(hintText && joinSentences([texts.hint(hint + 1, challenge.hints.length), stripMarkup(hintText)]));
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
-  const isRunningOut = isLittleLeft(left, challenge.limit);
-  const hasClock = isRunningOut || timeMatters(challenge);
-  const rules = verdict === undefined && <Rules challenge={challenge} left={hasClock ? left : undefined} />;
+  const rules = verdict === undefined && <Rules challenge={challenge} left={left} />;
   const hasPassed = verdict !== undefined && isPassed(verdict);
   const shownHint = hasPassed || (isAlwaysBrief && verdict !== undefined) ? undefined : hints[hint];
-  // Many attempts never fail, so the solution also follows the last hint.
-  const offersSolution = builtIn !== undefined && !hasPassed && (verdict !== undefined || hint === hints.length - 1);
   // A hint takes the story's room.
   const hasStory = !isBrief && !hasPassed && shownHint === undefined;
   const header = (
     <>
-      {isFoldable && (
-        <button
-          type="button"
-          className={styles.fold}
-          data-action="foldTask"
-          aria-expanded={!isFolded}
-          onClick={() => setKeptOpen?.(isFolded)}
-        >
-          <Icon name="down" />
-          {isFolded ? texts.unfold : texts.fold}
-        </button>
-      )}
+      {isFoldable && <FoldButton isFolded={isFolded} onClick={() => setKeptOpen(isFolded)} />}
       {challenge.story && hasStory && (
         <p>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
@@ -121,45 +104,13 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
       {challenge.manual && verdict === undefined && hasStory && <ManualNote allowed={challenge.allowed} />}
     </>
   );
+  const reveal = () => {
+    revealChallenge(app);
+    takeFocus(container.current);
+  };
   const buttons = (
     <>
-      {hasPassed && challenge.runbook && <RunbookButton runbook={challenge.runbook} isPrimary={owner?.next?.run === undefined} />}
-      {hints.length > 0 && !hasPassed && (
-        <Button data-action="hint" onClick={session.nextHint}>
-          {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
-        </Button>
-      )}
-      {offersSolution && builtIn.kind === 'lesson' && <SolutionButton lessonId={builtIn.id} />}
-      {offersSolution && challenge.runbook && (
-        <RunbookButton runbook={challenge.runbook} label={texts.solution} isPrimary={false} />
-      )}
-      {!solution && (challenge.story || drawn.headline || drawn.card) && (
-        <Button
-          data-action="revealChallenge"
-          title={challenge.story ? texts.revealDrill : texts.revealChallenge}
-          onClick={() => {
-            revealChallenge(app);
-            takeFocus(container.current);
-          }}
-        >
-          {challenge.story ? texts.reveal : texts.showExplanations}
-        </Button>
-      )}
-      {!isWaiting && (
-        <Button
-          kind={
-            verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || isMissEarlier || hasPassed ? 'quiet' : undefined
-          }
-          data-action="beginAgain"
-          onClick={session.tryAgain}
-        >
-          {texts.startOver}
-        </Button>
-      )}
-      {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
-      {verdict !== undefined && isFromPractice && builtIn && (
-        <NextChallengeButton current={builtIn} isPrimary={hasPassed && challenge.runbook === undefined} />
-      )}
+      <Buttons {...state} challenge={challenge} builtIn={builtIn} onReveal={reveal} />
       {rules}
     </>
   );
@@ -182,15 +133,81 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold }: Challenge
       data-form={form}
       data-folded={isFolded || undefined}
       // The card does not fold because of what the user opens in it, such as a hint.
-      onClick={isFoldable ? undefined : () => setKeptOpen?.(true)}
+      onClick={isFoldable ? undefined : () => setKeptOpen(true)}
       header={header}
-      buttons={!isBrief || verdict !== undefined ? buttons : isRunningOut && rules}
+      buttons={!isBrief || verdict !== undefined ? buttons : isLittleLeft(left, challenge.limit) && rules}
       footer={footer}
     >
       <p className={styles.text} ref={isOutdated ? undefined : announceResult} data-challenge-result>
         <Result {...state} challenge={challenge} />
       </p>
     </Banner>
+  );
+}
+
+function FoldButton({ isFolded, onClick }: { readonly isFolded: boolean; readonly onClick: () => void }) {
+  const texts = useMessages().challenge;
+  return (
+    <button type="button" className={styles.fold} data-action="foldTask" aria-expanded={!isFolded} onClick={onClick}>
+      <Icon name="down" />
+      {isFolded ? texts.unfold : texts.fold}
+    </button>
+  );
+}
+
+interface ButtonsProps extends ChallengeState {
+  readonly challenge: Challenge;
+  readonly builtIn: ChallengeEntry | undefined;
+  readonly onReveal: () => void;
+}
+
+/** The buttons follow from the state of the attempt, which is open, failed or passed. */
+function Buttons({ challenge, owner, verdict, miss, isMissEarlier, hint, builtIn, onReveal }: ButtonsProps) {
+  const texts = useMessages().challenge;
+  const session = challengeSessionOf(useApp());
+  const { solution } = useDisclosure();
+  const drawn = useDrawn();
+  const isWaiting = useIsWaitingToStart();
+  const isEmbedded = useArrangement((shown) => shown.isEmbedded);
+  const isFromPractice = useActivity(({ type }) => type === 'scene') && !isEmbedded;
+  const { hints, runbook, story } = challenge;
+  const hasPassed = verdict !== undefined && isPassed(verdict);
+  // Many attempts never fail, so the solution also follows the last hint.
+  const offersSolution = builtIn !== undefined && (verdict !== undefined || hint === hints.length - 1);
+  const laterHint = hint + 1 < hints.length ? texts.nextHint : texts.hideHint;
+  const labels = story
+    ? { title: texts.revealDrill, children: texts.reveal }
+    : { title: texts.revealChallenge, children: texts.showExplanations };
+  const whileOpen = miss === undefined || isMissEarlier ? 'quiet' : undefined;
+  const afterVerdict = hasPassed ? 'quiet' : 'primary';
+  return (
+    <>
+      {hasPassed ? (
+        runbook && <RunbookButton runbook={runbook} isPrimary={owner?.next?.run === undefined} />
+      ) : (
+        <>
+          {hints.length > 0 && (
+            <Button data-action="hint" onClick={session.nextHint}>
+              {hint < 0 ? texts.showHint : laterHint}
+            </Button>
+          )}
+          {offersSolution && builtIn.kind === 'lesson' && <SolutionButton lessonId={builtIn.id} />}
+          {offersSolution && runbook && <RunbookButton runbook={runbook} label={texts.solution} isPrimary={false} />}
+        </>
+      )}
+      {!solution && (story || drawn.headline || drawn.card) && (
+        <Button data-action="revealChallenge" onClick={onReveal} {...labels} />
+      )}
+      {!isWaiting && (
+        <Button kind={verdict ? afterVerdict : whileOpen} data-action="beginAgain" onClick={session.tryAgain}>
+          {texts.startOver}
+        </Button>
+      )}
+      {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
+      {verdict && isFromPractice && builtIn && (
+        <NextChallengeButton current={builtIn} isPrimary={hasPassed && runbook === undefined} />
+      )}
+    </>
   );
 }
 
@@ -221,20 +238,17 @@ function timeLeft({ limit, run }: Challenge, now: number): number {
   return Math.ceil(Math.max(0, Math.min(limit, run.end + limit - now)) / 1e6) * 1e6;
 }
 
-/** The time left, if given. Unfolded, also the limit, and the shorter of the lists of allowed and forbidden actions. */
-function Rules({ challenge, left }: { readonly challenge: Challenge; readonly left: number | undefined }) {
+/** Shows the time left if it matters, and when unfolded the limit and the shorter list of allowed or forbidden actions. */
+function Rules({ challenge, left }: { readonly challenge: Challenge; readonly left: number }) {
   const texts = useMessages().challenge;
   const format = (time: number) => formatClock(time).slice(0, -4);
   const { allowed } = challenge;
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
+  const isRunningOut = isLittleLeft(left, challenge.limit);
   return (
-    <KeptDetails
-      stateName="challengeRules.isOpen"
-      className={styles.rules}
-      data-running-out={left !== undefined && isLittleLeft(left, challenge.limit)}
-    >
-      <summary>{left === undefined ? texts.rules : texts.rulesWithClock(format(left))}</summary>
+    <KeptDetails stateName="challengeRules.isOpen" className={styles.rules} data-running-out={isRunningOut}>
+      <summary>{isRunningOut || timeMatters(challenge) ? texts.rulesWithClock(format(left)) : texts.rules}</summary>
       {forbidden.length > 0 && (
         <p>{forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed))}</p>
       )}
