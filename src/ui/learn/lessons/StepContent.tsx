@@ -48,12 +48,10 @@ function StepBody({ current, isBrief }: { readonly current: LessonState; readonl
 function EarlierText({ current: { lesson, steps, at } }: { readonly current: LessonState }) {
   const language = useLanguage();
   const scene = steps[at]?.scene ?? 0;
-  const step =
-    steps[
-      useTimedFrame(({ time }) =>
-        steps.findLastIndex((each, i) => i <= at && each.type !== 'end' && (each.scene < scene || each.at <= time + 1)),
-      )
-    ];
+  const lastReached = useTimedFrame(({ time }) =>
+    steps.findLastIndex((each, i) => i <= at && each.type !== 'end' && (each.scene < scene || each.at <= time + 1)),
+  );
+  const step = steps[lastReached];
   const mark = step?.type === 'end' ? undefined : step?.mark;
   const explanation = step?.type === 'explain' && localize(language, step.mark.answers.find(({ isRight }) => isRight)?.why ?? '');
   return (
