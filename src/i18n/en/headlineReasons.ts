@@ -38,7 +38,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
         ? `It sends a heartbeat every ${durationText(reason.heartbeat)}, and expires leases too ${reason.isFast ? 'early' : 'late'}.`
         : `${reason.member}’s election ${term('timeout', 'timer')} is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Clocks cannot make Raft unsafe.`;
     case 'wallClock':
-      return 'Timers and leases use the unaffected monotonic clock. Log timestamps are wrong.';
+      return 'Timers and leases use the unaffected monotonic clock. Server log timestamps are wrong.';
     case 'unplacedVoter':
       return 'An added member can never start, because its peer URL names no machine.';
     case 'singleMember':

@@ -92,8 +92,8 @@ challenge:
               --command-timeout=10m
           done
       - text:
-          en: "Defragment one member after another. Unlike `defrag --cluster`, this loop stops at a failure. If the timeout expires, wait for “finished defragmenting directory” in that member’s log, then repeat this step."
-          zh: "逐个节点做碎片整理。与 `defrag --cluster` 不同，这个循环遇到失败就会停下。如果超时，等该节点的日志出现“finished defragmenting directory”，再重新执行本步。"
+          en: "Defragment one member after another. Unlike `defrag --cluster`, this loop stops at a failure. If the timeout expires, wait for “finished defragmenting directory” in that member’s server log, then repeat this step."
+          zh: "逐个节点做碎片整理。与 `defrag --cluster` 不同，这个循环遇到失败就会停下。如果超时，等该节点的服务日志出现“finished defragmenting directory”，再重新执行本步。"
         warning:
           en: "A member serves no reads or writes while it is defragmented, and needs disk space for a copy of its data."
           zh: "节点在碎片整理期间无法读写，磁盘上还要有再存一份数据的空间。"

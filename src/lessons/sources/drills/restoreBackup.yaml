@@ -183,8 +183,8 @@ challenge:
             --listen-client-urls http://N3_IP:2379 \
             --advertise-client-urls http://n3:2379 >> n3.log 2>&1 & }
       - text:
-          en: "Wait for the members, then check that all three have the bumped revision and that the keys are back. With password auth, first export the password that root had at the time of the backup. If an error persists, press Ctrl+C and read the logs, such as `n1.log`. Start the clients only if this ends with `OK`, and keep the old directories until the data is verified."
-          zh: "等待各节点就绪，再确认 3 个节点的 revision 都已调高、key 也已找回。启用了密码认证的，先 export 备份时 root 的密码。如果持续报错，按 Ctrl+C 退出并查看 `n1.log` 等日志。最后输出 `OK` 才能启动客户端；数据核对无误之前，不要删除旧目录。"
+          en: "Wait for the members, then check that all three have the bumped revision and that the keys are back. With password auth, first export the password that root had at the time of the backup. If an error persists, press Ctrl+C and read the server logs, such as `n1.log`. Start the clients only if this ends with `OK`, and keep the old directories until the data is verified."
+          zh: "等待各节点就绪，再确认 3 个节点的 revision 都已调高、key 也已找回。启用了密码认证的，先 export 备份时 root 的密码。如果持续报错，按 Ctrl+C 退出并查看 `n1.log` 等服务日志。最后输出 `OK` 才能启动客户端；数据核对无误之前，不要删除旧目录。"
         commands: |
           until etcdctl --endpoints=n1:2379,n2:2379,n3:2379 endpoint health; do
             sleep 1

@@ -34,7 +34,7 @@ challenge:
     - en: "Find the leader with `endpoint status --cluster -w table`{prompt}, and read the warnings in its server log."
       zh: "用 `endpoint status --cluster -w table`{prompt} 找到 Leader，查看它服务日志中的警告。"
     - en: "n1 logs “leader is overloaded likely from slow disk”. Confirm it with `curl -s n1:2379/metrics | grep wal_fsync`{prompt}, and compare with n2."
-      zh: "n1 的日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync`{prompt} 确认，并与 n2 对比。"
+      zh: "n1 的服务日志里有“leader is overloaded likely from slow disk”。用 `curl -s n1:2379/metrics | grep wal_fsync`{prompt} 确认，并与 n2 对比。"
     - en: "First take the leadership away: at n1’s prompt, run `move-leader ID`{prompt} with n2’s ID from `member list`{prompt}."
       zh: "先把 Leader 转走：用 `member list`{prompt} 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`{prompt}。"
     - en: "Once n2 leads, replace n1: run `export ETCDCTL_ENDPOINTS=n2:2379`{prompt}, `member remove ID`{prompt} with n1’s ID, `member add n4 --peer-urls=http://n4:2380 --learner`{prompt} and `fault start 4`{prompt}."
@@ -100,7 +100,7 @@ challenge:
       - en: "Writes are slow through every member, which points to the leader."
         zh: "连哪个节点写入都慢，问题多半在 Leader。"
       - en: "n1 logs “leader is overloaded likely from slow disk”, and only its WAL fsyncs take hundreds of milliseconds."
-        zh: "n1 的日志里有“leader is overloaded likely from slow disk”，而且只有它的 WAL fsync 耗时几百毫秒。"
+        zh: "n1 的服务日志里有“leader is overloaded likely from slow disk”，而且只有它的 WAL fsync 耗时几百毫秒。"
     steps:
       - text:
           en: "Find the leader, and check its disk: 99% of fsyncs should take less than 10 ms. The member list shows `N1_ID` and `N2_ID`."

@@ -19,8 +19,8 @@ steps:
   - until: ok(new)
   - do: wait 700ms
   - say:
-      en: "n2 has taken over and committed x=new. By n1's clock, less than one election timeout has passed, so it still trusts its lease."
-      zh: "n2 已接任并提交了 x=new。但按 n1 的时钟，还没过完一个选举超时，它认为租约仍然有效。"
+      en: "n2 has taken over and committed x=new. By n1's clock, less than one election timeout has passed, so it still serves lease reads."
+      zh: "n2 已接任并提交了 x=new。但按 n1 的时钟，还没过完一个选举超时，它仍然提供租约读。"
     of: n1
   - do:
       - r = n1$ get x

@@ -39,11 +39,11 @@ const NOT_INSIDE_WORD = '(?!(?<=[\\w-])[\\w-])';
 /** Phrases in which a term's name has another sense. They are matched first, and stay plain. */
 const OTHER_SENSES = [
   /(?:n\d|etcd|it) logs/,
-  /watch (?:how|what|who|whether|the others)/,
+  /watch (?:how|what|who|whether|the others|n\d)/,
   /(?:etcd|storage|Go) version/,
-  /409 Conflict/,
+  /(?:409|txns) conflict/,
   /[!-~]*[/"{][!-~]*/, // a key or JSON
-  /锁定|死锁|压缩包/,
+  /锁定|死锁|压缩包|(?:相互|事务)冲突|机器在监听/,
 ].map(({ source }) => source);
 
 /**

@@ -1,6 +1,7 @@
 /** The page's glossary has the rows of GLOSSARY.md in both languages, and finds their terms in the page's sentences. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { loadMessages } from '../../../../src/i18n/index.ts';
 import { attachPunctuation, createTermFinder, glossarySections } from '../../../../src/ui/components/glossary/glossary.ts';
 
 const found = (language: 'en' | 'zh', text: string) =>
@@ -48,6 +49,7 @@ describe('terms in a sentence', () => {
     ],
     ['two entries', [['entries', 'entry']]],
     ['n1 logs a warning; watch what etcd version 3.6 does', []],
+    ['Pause n2, watch n7: the txns conflict', []],
     ['too old resource version', [['resource version', 'resourceVersion, resource version']]],
     ['/registry/pods/web = {"node":1}', []],
     ['It is compacted', [['compacted', 'compaction, compact, compacted']]],
@@ -77,13 +79,19 @@ describe('terms in a sentence', () => {
   });
 
   test('中文: skips a term that is part of another word', () => {
-    expect(found('zh', '先锁定答案')).toEqual([]);
+    for (const text of ['先锁定答案', '写入相互冲突', '没有机器在监听']) expect(found('zh', text)).toEqual([]);
     expect(found('zh', '拿到锁，再压缩').map(([text]) => text)).toEqual(['锁', '压缩']);
   });
 
   test('中文: matches English terms only as whole words', () => {
     expect(found('zh', '在 terminal 里加 --lease，查看revision')).toEqual([['revision', 'revision（修订版本）']]);
   });
+});
+
+test.each(['en', 'zh'] as const)('a wrong clock affects the server log, and not the Raft log, in %s', async (language) => {
+  const { headline } = await loadMessages(language);
+  const titles = found(language, headline.why({ type: 'wallClock' }, false)).map(([, title]) => title);
+  expect(titles.at(-1)).toBe({ en: 'server log', zh: '服务日志' }[language]);
 });
 
 test('attaches adjacent punctuation to a term exactly once', () => {
