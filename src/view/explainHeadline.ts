@@ -17,6 +17,7 @@ import { steadyLines } from './explain/phaseReasons.ts';
 import { quorumReason } from './explain/quorumReason.ts';
 import type { Situation } from './explain/situation.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
+import { isLeftover } from './facts/currentDemo.ts';
 import type { Change } from './frame/changeTypes.ts';
 import { memoize } from './frame/discreteState.ts';
 import type { Frame } from './frame/frame.ts';
@@ -24,7 +25,7 @@ import { lateAfter } from './frame/timing.ts';
 
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explain/explanation.ts';
 export type { RequestState } from './frame/callPhase.ts';
-export type { NamedWrites } from './frame/changeTypes.ts';
+export type { NamedWrites, SkipReason } from './frame/changeTypes.ts';
 export type { SafetyBreach } from './frame/logTypes.ts';
 export type { VoteRejection } from './frame/missingVotes.ts';
 
@@ -71,7 +72,7 @@ function chooseChange(situation: Situation, exampleCalls: number): Change | unde
   for (const change of recent) {
     const { rank, isWithheld } = traitsOf(change);
     if (rank === 'none' || (isWithheld && situation.isWithheld) || !isNews(frame, change, exampleCalls)) continue;
-    if (awaitsOtherMembers(frame, change, recent)) continue;
+    if (isLeftover(frame, change) || awaitsOtherMembers(frame, change, recent)) continue;
     if (chosen === undefined || !keepsLine(chosen, change, situation)) chosen = change;
   }
   return chosen;

@@ -4,7 +4,7 @@
  */
 
 import { durationText, unreachable } from '../../base/index.ts';
-import type { LeaderStatus } from '../../view/explainHeadline.ts';
+import type { LeaderStatus, SkipReason } from '../../view/explainHeadline.ts';
 import type { ActivitySentences, ActivityWording, WriteList } from './activitySentences.ts';
 import { noMajority } from './diagnoses.ts';
 import { describeBreach, refused, seconds, why } from './headlineReasons.ts';
@@ -37,6 +37,23 @@ function nameWrite(write: string): string {
 
 function severalWrites({ named, count, more }: WriteList, fate: string): string {
   return `${counted(count)} ${fate}: ${list(more > 0 ? [...named, `${more} more`] : named)}.`;
+}
+
+function skipReason(reason: SkipReason): string {
+  switch (reason.is) {
+    case 'otherKey':
+      return `${reason.key} is not the watched key ${reason.name}`;
+    case 'otherPrefix':
+      return `${reason.key} does not begin with ${reason.name}`;
+    case 'excludedEnd':
+      return `its range ends before ${reason.name}`;
+    case 'filtered':
+      return `it filters out ${reason.event} events`;
+    case 'early':
+      return `it starts only at revision ${reason.start}, not ${reason.revision}`;
+    case 'unchanged':
+      return 'no watched key changed';
+  }
 }
 
 function leaderStatus(status: LeaderStatus): string {
@@ -157,6 +174,7 @@ const activities: ActivitySentences = {
   watchReplayed: ({ clients, count, older }, { client }) =>
     `${client(clients[0] ?? 0, 'start')}’s watch got ${plural(count, 'event')}${older < count ? `, ${older} of them` : ''} from before it began.`,
   watchMissed: (watch, { client }) => `${client(watch.client, 'start')}’s watch fell behind.`,
+  watchSkipped: (watch, { client }) => `${client(watch.client, 'start')}’s watch got no event: ${skipReason(watch.reason)}.`,
   watchBehind: (watch, { client, place }) => `${client(watch.client, place)}’s watch is ${plural(watch.count, 'event')} behind.`,
   watchBroken: (watch, { client }) =>
     `${client(watch.client, 'start')}’s watch noticed that its connection to ${watch.member} had broken.`,

@@ -1,7 +1,7 @@
 /** The sentences of the headline's large line and of the list of changes, in Chinese. */
 
 import { unreachable } from '../../base/index.ts';
-import type { LeaderStatus } from '../../view/explainHeadline.ts';
+import type { LeaderStatus, SkipReason } from '../../view/explainHeadline.ts';
 import type { ActivitySentences, ActivityWording, WriteList } from '../en/activitySentences.ts';
 import type { headline as english } from '../en/headline.ts';
 import { spaced, whose } from './clientName.ts';
@@ -10,6 +10,23 @@ import { describeBreach, list, refused, seconds, why } from './headlineReasons.t
 import { describeLoss, FAILED_STARTS } from './recovery.ts';
 import { describeChanges, describeCompaction } from './results.ts';
 import { describeUnplacedChange } from './unplacedMembers.ts';
+
+function skipReason(reason: SkipReason): string {
+  switch (reason.is) {
+    case 'otherKey':
+      return `监听的 key 是 ${reason.name}，不是 ${reason.key}`;
+    case 'otherPrefix':
+      return `${reason.key} 不以 ${reason.name} 开头`;
+    case 'excludedEnd':
+      return `监听范围不包括 ${reason.name} 及其后的 key`;
+    case 'filtered':
+      return `${reason.event} 事件被过滤掉了`;
+    case 'early':
+      return `监听从 revision ${reason.start} 才开始，这次写入是 revision ${reason.revision}`;
+    case 'unchanged':
+      return '监听的 key 没有变化';
+  }
+}
 
 function leaderStatus(status: LeaderStatus): string {
   switch (status.type) {
@@ -130,6 +147,7 @@ const activities: ActivitySentences = {
   watchReplayed: ({ clients, count, older }, { client }) =>
     spaced`${client(clients[0] ?? 0)}的 watch 收到 ${count} 个事件，${older < count ? `其中 ${older} 个` : ''}是开始监听之前的变更。`,
   watchMissed: (watch, { client }) => spaced`${client(watch.client)}的 watch 开始落后。`,
+  watchSkipped: (watch, { client }) => `${spaced`${client(watch.client)}的 watch 没有收到事件`}：${skipReason(watch.reason)}。`,
   watchBehind: (watch, { client }) => spaced`${client(watch.client)}的 watch 落后 ${watch.count} 个事件。`,
   watchBroken: (watch, { client }) => spaced`${client(watch.client)}的 watch 发现与 ${watch.member} 的连接已断开。`,
   watchResumed: (watch, { client }) =>

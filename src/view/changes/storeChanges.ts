@@ -18,7 +18,10 @@ import { entryText, isLeaseRevoke } from '../frame/entryTexts.ts';
 import { summarizeKeys } from '../frame/keyChanges.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { addChange, type Instant, isAway } from './instant.ts';
+import { noteSkippedWrite } from './skippedWrites.ts';
 import { awaitEvents } from './watchChanges.ts';
+
+const WRITES = ['put', 'delete', 'txn'];
 
 export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
   const state = fold.changeState;
@@ -37,9 +40,11 @@ export function applyEntries(fold: Fold, member: FoldedMember, row: Row, context
     }
     if (entry.kind === 'compact' && entry.call === 0) addChange(fold, { type: 'autoCompacted', revision: Number(entry.key) });
     if (entry.kind === 'lease') describeLease(fold, entry.key, { client: fold.calls.get(entry.call)?.client });
+    const revision = ApplyRow.revision(row) - (row.index - index);
+    if (WRITES.includes(entry.kind)) noteSkippedWrite(fold, entry.call, changes, revision);
     if (changes.length === 0) continue;
     for (const { lease, key } of changes) if (lease !== undefined) describeLease(fold, lease, { key });
-    awaitEvents(fold, changes, ApplyRow.revision(row) - (row.index - index), row.time);
+    awaitEvents(fold, changes, revision, row.time);
     noteQueues(fold, changes, index);
   }
   const store = row.index > state.applied ? storeNoteAt(context.notes, row) : undefined;

@@ -1,6 +1,7 @@
 /** Follows each typed watch: the changes in its range, the events that its client receives, and its connection. */
 import { memberName } from '../../base/index.ts';
 import { rangeContains } from '../../engine/kv/index.ts';
+import type { WatchRequest } from '../../engine/server/index.ts';
 import { type ChangeNote, ReceiveRow, type Row } from '../../sim/index.ts';
 import { updateCall } from '../fold/calls.ts';
 import type { Fold } from '../fold/state.ts';
@@ -73,11 +74,13 @@ export function awaitEvents(fold: Fold, changes: readonly ChangeNote[], revision
   for (const call of fold.calls.values()) {
     const { watch, watched, state } = call;
     if (watch === undefined || watched === undefined || state !== 'open' || revision < watch.nextRevision) continue;
-    const matches = ({ bytes = '', value }: ChangeNote) =>
-      rangeContains(watched, bytes) && !(value === undefined ? watched.noDelete : watched.noPut);
-    const awaited = watch.awaited + changes.filter(matches).length;
+    const awaited = watch.awaited + changes.filter((change) => isEventOf(watched, change)).length;
     if (awaited > watch.awaited) update(fold, call, { latestChange: revision, awaited, awaitedSince: watch.awaitedSince ?? time });
   }
+}
+
+export function isEventOf(watched: WatchRequest, { bytes = '', value }: ChangeNote): boolean {
+  return rangeContains(watched, bytes) && !(value === undefined ? watched.noDelete : watched.noPut);
 }
 
 export function watchChanges({ fold, isLate }: Instant): readonly ChangeData[] {

@@ -78,6 +78,7 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', Chan
   campaignFailed: { rank: 'none', isWithheld: false },
   splitVote: { rank: 'none', isWithheld: false },
   oldLog: { rank: 'none', isWithheld: false },
+  watchSkipped: { rank: 'none', isWithheld: true },
   storedOn: { rank: 'none', isWithheld: true },
 };
 

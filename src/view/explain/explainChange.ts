@@ -72,6 +72,7 @@ const EXPLAINERS: { readonly [Type in FactChange['type']]: Explainer<FactChange 
   exitedRemoved: withoutReason,
   threw: withoutReason,
   dropped: withoutReason,
+  watchSkipped: withoutReason,
   storedOn: withoutReason,
   campaigned: withoutReason,
   campaignFailed: withoutReason,

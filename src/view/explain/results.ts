@@ -30,6 +30,9 @@ export function explainResult(
     alarmAt(frame, leader) === 'nospace'
   )
     return { activity, why: { type: 'alarm', alarm: 'nospace' } };
+  const skipped = frame.changeList.findLast((each) => each.type === 'watchSkipped' && each.writeCall === change.ended);
+  if (skipped?.type === 'watchSkipped' && ['put', 'delete', 'txn'].includes(result.type))
+    return { activity, why: { type: 'condition', condition: skipped } };
   const hasTransferFailed = result.type === 'failed' && result.request === 'moveLeader' && result.cause === 'timeout';
   if (hasTransferFailed && result.member === leader?.ordinal && leader.changedAt <= result.begunAt)
     return { activity, why: explainActiveFaults(frame) ?? { type: 'transferTimeout' } };

@@ -3,6 +3,7 @@
  * user's actions, because a teacher may talk for minutes while virtual time stands still. `clearedAt` is the virtual time at which
  * the user last cleared the screen.
  */
+import { formatHex } from '../../base/index.ts';
 import type { Change } from '../frame/changeTypes.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
@@ -19,6 +20,41 @@ export function isLatest(frame: Frame, at: number, clearedAt = 0): boolean {
 export function isCurrent(frame: Frame, at: number): boolean {
   let later = ACTIONS_PER_DEMO;
   return at >= timeOfLatest(frame, (change) => isAction(change) && later-- === 0);
+}
+
+/** Whether the client's watch belongs to the demo at the end of `changes`. As in `isOnlyWaiting`, only commands count. */
+export function isWatchCurrent(changes: readonly Change[], client: number): boolean {
+  return latestDemo(changes, isCommand).some((change) => {
+    if (change.type === 'watchEvents') return change.clients.includes(client);
+    return (
+      (change.type === 'watching' || change.type === 'watchMissed' || change.type === 'watchSkipped') && change.client === client
+    );
+  });
+}
+
+/** Whether the change affects no key, and only a watch or lease that an earlier demo has left behind. It is only listed. */
+export function isLeftover({ changeList, callIndex }: Frame, change: Change): boolean {
+  const earlier = () => changeList.slice(0, changeList.indexOf(change));
+  if (change.type === 'watchBroken' || change.type === 'watchResumed') return !isWatchCurrent(earlier(), change.client);
+  if (change.type !== 'leaseExpired' || change.changes.deleted.names.length > 0) return false;
+  // The lease of a `lock` or `elect` has no listed result, because the user never sees its id.
+  return !latestDemo(earlier(), isAction).some((each) => {
+    const result = each.type === 'result' ? callIndex.byCall.get(each.ended)?.result : undefined;
+    const source = each.type === 'action' ? each.sources[0] : undefined;
+    if (source?.type === 'call' && source.request.type === 'put') return formatHex(source.request.lease) === change.lease;
+    return result !== undefined && 'lease' in result && result.lease === change.lease;
+  });
+}
+
+/** The changes from the action on with which the latest demo may have begun. */
+function latestDemo(changes: readonly Change[], counts: (change: Change) => boolean): readonly Change[] {
+  let later = ACTIONS_PER_DEMO;
+  return changes.slice(
+    Math.max(
+      0,
+      changes.findLastIndex((change) => counts(change) && later-- === 0),
+    ),
+  );
 }
 
 /**
@@ -52,6 +88,10 @@ function timeOfNews({ changeList, lockSessions = [] }: Frame, { client, watched,
 
 function isAction({ type }: Change): boolean {
   return type === 'action';
+}
+
+function isCommand(change: Change): boolean {
+  return change.type === 'action' && change.call !== undefined;
 }
 
 /** The first time whose events a clearing has left. While the playhead is before the clearing, it has removed nothing. */

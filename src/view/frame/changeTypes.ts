@@ -195,6 +195,8 @@ export type StatedChange =
     }
   /** A change in the watch's range did not arrive in time. */
   | ({ readonly type: 'watchMissed'; readonly cause: WatchObstacle } & WatchAt)
+  /** The write with the call `writeCall` came close to the client's watch, but caused no event there. */
+  | { readonly type: 'watchSkipped'; readonly writeCall: number; readonly client: number; readonly reason: SkipReason }
   | ({ readonly type: 'watchBroken' } & WatchAt)
   | ({ readonly type: 'watchResumed'; readonly revision: number } & WatchAt)
   /** A new leader restarted the leases. `seconds` is the time that was left, if it was the same for all. */
@@ -242,6 +244,15 @@ export interface WatchAt {
   readonly client: number;
   readonly member: string;
 }
+
+/** Says why a write caused no event. Keys are shortened for a sentence. */
+export type SkipReason =
+  /** The written `key` is outside the range. `name` is the watched key, the watched prefix, or the range's end. */
+  | { readonly is: 'otherKey' | 'otherPrefix' | 'excludedEnd'; readonly key: string; readonly name: string }
+  | { readonly is: 'filtered'; readonly event: 'PUT' | 'DELETE' }
+  | { readonly is: 'early'; readonly start: number; readonly revision: number }
+  /** The request could have changed a watched key, but did not. */
+  | { readonly is: 'unchanged' };
 
 export type WatchObstacle = 'clientPaused' | 'clientIsolated' | 'disconnected' | 'paused' | 'cutOff' | 'behind';
 

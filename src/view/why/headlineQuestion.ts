@@ -97,6 +97,7 @@ const ACTIVITY_QUESTIONS: QuestionTable<ClusterActivity> = {
   watchReplayed: watchEvent,
   watchBehind: lateWatch,
   watchMissed: lateWatch,
+  watchSkipped: 'none',
   watchCanceled: 'none',
   watchBroken: 'none',
   watchResumed: 'none',

@@ -302,6 +302,11 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
       cause: isWatchObstacle(change, instant),
     };
   },
+  watchSkipped: ({ writeCall, client }, instant) => ({
+    writeCall: ['put', 'deleteRange', 'txn'].includes(instant.past.calls.get(writeCall)?.request.type ?? ''),
+    client: watchesOf(instant, client).length > 0,
+    reason: unchecked('tests/ui/regions/headline/silentWatches.test.ts has each reason.'),
+  }),
   watchBroken: ({ client, member }, instant) => ({
     client: watchesOf(instant, client).length > 0,
     member: watchesOf(instant, client).some(({ endpoints }) => endpoints.includes(ordinalOf(member))),

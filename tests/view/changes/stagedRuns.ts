@@ -71,6 +71,8 @@ const EPISODES: Record<string, (leader: number, follower: number, other: number)
   lateWatch: (leader, follower) => [
     [3, 'watch k0', follower],
     0.1,
+    [1, 'put k0/a e', leader],
+    0.1,
     isolate(follower),
     [1, 'put k0 f', leader],
     [2, 'put k0 g', leader],
