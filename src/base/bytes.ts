@@ -158,9 +158,53 @@ export function replaceControlChars(text: string): string {
   return text.split(/\p{Cc}/u).join('·');
 }
 
+const KEY_ESCAPE = /\\x(5c|[89a-f][0-9a-f])/g;
+
+/**
+ * The text that identifies a key in the page's tables. Unlike `utf8Decode`, it gives different keys different texts: a byte that is
+ * not UTF-8 becomes an escape such as `\xff`, and a backslash that would look like such an escape becomes `\x5c`.
+ */
+export function keyText(key: Bytes): string {
+  const escaped = key.includes('\\') ? key.replace(KEY_ESCAPE, '\\x5cx$1') : key;
+  const text = utf8Decode(escaped);
+  if (!text.includes('\ufffd')) return text;
+  const parts: string[] = [];
+  for (let at = 0; at < escaped.length; ) {
+    const { code, size } = decodeRune(escaped, at);
+    parts.push(code < 0 ? hexEscape(escaped.charAt(at)) : String.fromCodePoint(code));
+    at += size;
+  }
+  return parts.join('');
+}
+
+/** The inverse of {@link keyText}. */
+export function keyBytes(text: string): Bytes {
+  return utf8Encode(text).replace(KEY_ESCAPE, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+}
+
+/** Escapes the control characters of a key's text. Dots would make different keys look the same. */
+export function printableKey(text: string): string {
+  return text.replace(/\p{Cc}/gu, (character) => [...utf8Encode(character)].map(hexEscape).join(''));
+}
+
+/** A key's text as one word of the shell. */
+export function keyWord(text: string): string {
+  if (/^[\p{L}\p{N}/_.:@-]+$/u.test(text)) return text;
+  return /['\\\p{Cc}]/u.test(text) ? escapedWord(keyBytes(text)) : `'${text}'`;
+}
+
+/** Quotes any bytes as a word of the shell, in ASCII: `$'a\xff'`. */
+export function escapedWord(bytes: Bytes): string {
+  return `$'${bytes.replace(/[^ -&(-[\]-~]/g, hexEscape)}'`;
+}
+
+export function hexEscape(byte: Bytes): string {
+  return `\\x${hexEncode(byte)}`;
+}
+
 /** Formats a key for display. The smallest key is shown as `""`, because etcdctl sends a zero byte to mean "from the start". */
 export function readableKey(key: Bytes): string {
-  return key === '' || key === '\0' ? '""' : replaceControlChars(utf8Decode(key));
+  return key === '' || key === '\0' ? '""' : printableKey(keyText(key));
 }
 
 /** The first key after all keys with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */

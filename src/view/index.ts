@@ -147,7 +147,7 @@ export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } 
 export { endpointAbility, type IslandAbility, islandAbility } from './groupLabels.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOfBroadcast, timeOnLink } from './inspect/messageTarget.ts';
-export { keyInQuestion } from './keyInQuestion.ts';
+export { isDeletedInHeadline, keyInQuestion } from './keyInQuestion.ts';
 export { type KnownKeys, knownKeysAt, type WatchAction, withoutMarks } from './knownKeys.ts';
 export { type HeadlineReader, type HeadlineWording, largeLineOf } from './largeLine.ts';
 export {

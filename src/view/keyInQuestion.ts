@@ -1,22 +1,33 @@
 /** Chooses the key whose value the members show, so that the picture and the headline have one subject. */
 
+import { newestStore, valueIn } from './data/appliedStore.ts';
 import { type ClusterActivity, explain } from './explainHeadline.ts';
 import { singleKeyOf } from './fold/calls.ts';
 import type { Frame } from './frame/frame.ts';
 
 /** The key that the headline speaks of, or else the one that a command has named last. It is '' after a `lock` or `elect`. */
 export function keyInQuestion(frame: Frame, isWithheld: boolean, exampleCalls = 0): string | undefined {
-  if (frame.askedKey === '') return '';
+  return frame.askedKey === '' ? '' : (headlineKey(frame, isWithheld, exampleCalls) ?? frame.askedKey);
+}
+
+/** Whether the headline speaks of the key, and an entry has deleted it. The members then show that it is gone. */
+export function isDeletedInHeadline(frame: Frame, key: string, isWithheld: boolean, exampleCalls = 0): boolean {
+  const { value, index } = valueIn(newestStore(frame), key);
+  return value === undefined && index > 0 && key === headlineKey(frame, isWithheld, exampleCalls);
+}
+
+function headlineKey(frame: Frame, isWithheld: boolean, exampleCalls: number): string | undefined {
   const { activity } = explain(frame, { isWithheld, exampleCalls });
-  return (activity && keyOf(frame, activity)) ?? frame.askedKey;
+  return activity && keyOf(frame, activity);
 }
 
 function keyOf(frame: Frame, activity: ClusterActivity): string | undefined {
   switch (activity.type) {
     case 'lostWrite':
-      return activity.write.key;
+      return activity.write.wholeKey;
     case 'leaseExpired':
-      return changedKey(frame, activity.index);
+      // Of several leases, the latest may have had no key.
+      return changedKey(frame, activity.index) ?? activity.changes.deleted.names[0];
     case 'result': {
       const { call, command, entry } = activity.result;
       if (command !== undefined) return undefined;

@@ -6,6 +6,8 @@ import {
   base64Encode,
   byText,
   decodeRune,
+  keyBytes,
+  keyText,
   readableKey,
   replaceControlChars,
   utf8Decode,
@@ -117,7 +119,13 @@ describe('text for display', () => {
   });
 
   it('shows the smallest key as ""', () => {
-    expect([utf8Encode(''), '\0', utf8Encode('键'), 'a\0'].map(readableKey)).toEqual(['""', '""', '键', 'a·']);
+    expect([utf8Encode(''), '\0', utf8Encode('键'), 'a\0'].map(readableKey)).toEqual(['""', '""', '键', 'a\\x00']);
+  });
+
+  it('gives each key a text of its own', () => {
+    expect(['\xff', 'a\\b', '\\xff', utf8Encode('键\ufffd')].map(keyText)).toEqual(['\\xff', 'a\\b', '\\x5cxff', '键\ufffd']);
+    const anyKey = fc.array(fc.constantFrom('\\', 'x', '5c', 'ff', '\xff', '\xe9', '\x94', '\xae', '\xef\xbf\xbd'));
+    fc.assert(fc.property(anyKey, (parts) => keyBytes(keyText(parts.join(''))) === parts.join('')));
   });
 });
 

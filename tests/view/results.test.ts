@@ -141,7 +141,7 @@ describe('a result', () => {
   it('names the branch of the latest txn', () => {
     const { ask } = start();
     expect(ask(txn(0))).toBe(
-      'The compare held, so the success branch ran. It put keys a and b, and deleted key color: revision 5 (entry 16).',
+      'version("a") = "0" was true, so the success branch ran. It put keys a and b, and deleted key color: revision 5 (entry 16).',
     );
     expect(ask(txn(0))).toBe(
       'version("a") = "0" was false, so the failure branch ran. It changed no key: the revision stays 5 (entry 17).',

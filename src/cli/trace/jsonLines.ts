@@ -1,5 +1,5 @@
 /** The JSON format of `trace` (docs/formats.md). Each field is named here, so that no change inside the simulation can alter it. */
-import { unreachable, utf8Decode } from '../../base/index.ts';
+import { keyBytes, unreachable, utf8Decode } from '../../base/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
 import type { Json, SavedRun } from '../../runs/index.ts';
@@ -146,7 +146,9 @@ function messageFields({ from, to, message }: EventOf<'message'>): EventFields {
 }
 
 function entryFields(entry: Entry): Json {
-  const { kind, key, value } = noteOf(entry);
+  const { kind, key: text, value } = noteOf(entry);
+  // Like the trace's other keys, it has no escapes.
+  const key = utf8Decode(keyBytes(text));
   return {
     term: entry.term,
     index: entry.index,

@@ -2,14 +2,15 @@
  * Builds the hints of `get`, `del` and `watch` about the keys that they name: a prefix without `--prefix`, a pattern, or two keys
  * that form a range. Each guess at the intended line states its keys, so that `checkGuesses` can look them up in the frame.
  */
-import { utf8Decode } from '../../base/index.ts';
+
+import { keyBytes, keyText } from '../../base/index.ts';
 import type { RangeRequest, RangeResponse } from '../../engine/server/api/index.ts';
 import type { RequestedRange } from '../../view/index.ts';
 import type { ParsedFlags } from '../parse/flags.ts';
 import { type KeyPattern, patternIn } from '../parse/keyPatterns.ts';
 import { asLiteral } from '../parse/placeholders.ts';
 import { withFlags } from '../parse/suggestCommands.ts';
-import { quoteWord } from '../parse/tokenize.ts';
+import { shellWord } from '../print/etcdctlCommand.ts';
 import type { Hint, KeyAdvice, KeyGuess } from '../program/hints.ts';
 import { compareKeys } from '../program/keyGuesses.ts';
 
@@ -54,7 +55,7 @@ export function hintForKeys(command: KeyedLine): Hint {
 }
 
 function rangeOf({ args, isPrefix, isFromKey }: KeyedLine): RequestedRange {
-  const [key = '', end] = args.map(utf8Decode);
+  const [key = '', end] = args.map(keyText);
   if (key === '' && (isPrefix || isFromKey)) return { is: 'all' };
   if (isPrefix) return { is: 'prefix', prefix: key };
   if (isFromKey || end === '\0') return { is: 'from', key };
@@ -102,11 +103,11 @@ function guess({ name, flags, exec = [] }: KeyedLine, range: KeyGuess['range'], 
   if (keys.some((key) => key.startsWith('-'))) return [];
   const words = [name, ...keys.map(quoteKey), ...(range.is === 'prefix' ? ['--prefix'] : [])];
   const values = new Map([...flags.values].filter(([flag]) => flag !== 'prefix'));
-  const program = exec.length === 0 ? [] : ['--', ...exec.map(utf8Decode).map(quoteKey)];
+  const program = exec.length === 0 ? [] : ['--', ...exec.map(keyText).map(quoteKey)];
   return [{ line: [withFlags(words.join(' '), { ...flags, values }), ...program].join(' '), range, isOffered }];
 }
 
 function quoteKey(key: string): string {
   if (key === '') return '""';
-  return /^[\p{L}\p{N}/_.-]+$/u.test(key) ? asLiteral(key) : asLiteral(quoteWord(key));
+  return /^[\p{L}\p{N}/_.-]+$/u.test(key) ? asLiteral(key) : asLiteral(shellWord(keyBytes(key)));
 }

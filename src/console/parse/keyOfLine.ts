@@ -1,5 +1,5 @@
 /** Extracts the key from a command line without running it. */
-import { utf8Decode } from '../../base/index.ts';
+import { keyText } from '../../base/index.ts';
 import { parseEtcdctlLine } from './classifyLine.ts';
 import { GET, HELP_FLAG } from './commandTable.ts';
 import { boolFlag } from './flags.ts';
@@ -13,12 +13,12 @@ export function keyOfLine(line: string): string | undefined {
   if (key === '') return undefined;
   switch (name) {
     case 'put':
-      return utf8Decode(key);
+      return keyText(key);
     case 'get':
     case 'del': {
       // `get` and `del` use the same names for these flags.
       const isRange = end !== undefined || boolFlag(flags, GET.prefix) || boolFlag(flags, GET.fromKey);
-      return isRange ? undefined : utf8Decode(key);
+      return isRange ? undefined : keyText(key);
     }
     default:
       return undefined;

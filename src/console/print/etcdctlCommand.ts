@@ -1,5 +1,16 @@
 /** Generates the etcdctl command that sends a request: the inverse of the commands' argument parsing. */
-import { type Bytes, formatHex, type Id64, prefixEnd, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import {
+  type Bytes,
+  escapedWord,
+  formatHex,
+  hexEscape,
+  type Id64,
+  prefixEnd,
+  quoteGo,
+  readableBytes,
+  utf8Encode,
+  ZERO_ID,
+} from '../../base/index.ts';
 import {
   type ApiRequest,
   COMPARE_OPERATORS,
@@ -114,14 +125,6 @@ export function shellWord(arg: Bytes): string {
     .slice(1, -1)
     .replace(/\\(["\\])/g, '$1');
   return utf8Encode(text) === arg ? quoteWord(text) : escapedWord(arg);
-}
-
-export function escapedWord(arg: Bytes): string {
-  return `$'${arg.replace(/[^ -&(-[\]-~]/g, hexEscape)}'`;
-}
-
-function hexEscape(byte: Bytes): string {
-  return `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 }
 
 /** A lease id is a signed number. */

@@ -1,8 +1,8 @@
 /** The commands that the page proposes for one key. */
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, escapedWord } from '../../base/index.ts';
 import { decodeNewlines } from '../parse/newlineSymbol.ts';
 import { asLiteral } from '../parse/placeholders.ts';
-import { escapedWord, shellWord } from './etcdctlCommand.ts';
+import { shellWord } from './etcdctlCommand.ts';
 
 export interface KeyCommand {
   readonly name: 'get' | 'put' | 'del' | 'watch';

@@ -1,5 +1,5 @@
 /** Adds facts from the frame to a hint: why a request failed, the outcome of a write, who leads, whether a key exists now. */
-import { memberName, quoteGo, utf8Decode } from '../../base/index.ts';
+import { keyText, memberName, quoteGo } from '../../base/index.ts';
 import {
   actsAsLeader,
   type CallFrame,
@@ -112,7 +112,7 @@ export function hintWithoutConsole(frame: Frame, hint: Extract<Hint, { code: 'en
     const isOpen = frame.calls.some(({ kind, state, partOf }) => kind === 'watch' && state === 'open' && partOf === undefined);
     return isOpen ? { code: 'noConsole', command, line: undefined } : hint;
   }
-  const queued = frame.lockSessions?.filter((each) => each.command.startsWith(command) && keyExists(frame, utf8Decode(each.key)));
+  const queued = frame.lockSessions?.filter((each) => each.command.startsWith(command) && keyExists(frame, keyText(each.key)));
   const session = queued?.find((each) => each.client === client) ?? queued?.[0];
   return session === undefined ? hint : { code: 'noConsole', command, line: `del ${quoteGo(session.key)}` };
 }

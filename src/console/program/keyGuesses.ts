@@ -1,5 +1,5 @@
 /** Looks up a hint's guesses in the frame, which needs no request, so that a proposed line does not find nothing again. */
-import { byText, utf8Encode } from '../../base/index.ts';
+import { byText, keyBytes } from '../../base/index.ts';
 import type { Frame } from '../../view/index.ts';
 import type { Hint, KeyAdvice, KeyGuess } from './hints.ts';
 
@@ -33,7 +33,7 @@ export function keyExists({ changes, initialStore, revisionAt }: Frame, key: str
 
 /** In etcd's order, which is that of their bytes. */
 export function compareKeys(a: string, b: string): number {
-  return byText(utf8Encode(a), utf8Encode(b));
+  return byText(keyBytes(a), keyBytes(b));
 }
 
 function hasKeyIn(frame: Frame, range: KeyGuess['range'], revision: number): boolean {

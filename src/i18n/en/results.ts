@@ -177,10 +177,11 @@ function describeOutcome(result: CommandResult, names: Names): ResultWording {
   }
 }
 
-function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<'txn'>): string {
-  if (!succeeded) return `${falseCompare ?? 'A compare'} was false, so the failure branch ran.`;
+function describeBranch({ succeeded, compareCount, compares }: ResultOfType<'txn'>): string {
+  if (!succeeded) return `${compares[0] ?? 'A compare'} was false, so the failure branch ran.`;
   if (compareCount === 0) return 'With no compare, the success branch ran.';
-  return `${compareCount === 1 ? 'The compare' : 'All compares'} held, so the success branch ran.`;
+  const more = compareCount - compares.length;
+  return `${list(more > 0 ? [...compares, `${more} more`] : compares)} ${compareCount === 1 ? 'was' : 'were'} true, so the success branch ran.`;
 }
 
 function describeGet({ count, returned, pair, range, revision, isPast }: ResultOfType<'get'>, member: string): ResultWording {

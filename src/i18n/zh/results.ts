@@ -127,10 +127,12 @@ function describeOutcome(result: CommandResult, names: Names, who = ''): ResultW
   }
 }
 
-function describeBranch({ succeeded, compareCount, falseCompare }: ResultOfType<'txn'>): string {
-  if (!succeeded) return `事务执行了 failure 分支，因为${falseCompare ? ` ${falseCompare} ` : '有比较条件'}不成立。`;
+function describeBranch({ succeeded, compareCount, compares }: ResultOfType<'txn'>): string {
+  const named = ` ${compares.join(' 和 ')} `;
+  if (!succeeded) return `事务执行了 failure 分支，因为${compares.length > 0 ? named : '有比较条件'}不成立。`;
   if (compareCount === 0) return '事务没有比较条件，直接执行了 success 分支。';
-  return `事务满足${compareCount === 1 ? '' : '全部'}比较条件，执行了 success 分支。`;
+  const more = compareCount > compares.length ? `等 ${compareCount} 个条件` : '';
+  return `事务执行了 success 分支，因为${named}${more}${compareCount > 1 ? '都' : ''}成立。`;
 }
 
 function describeGet(result: ResultOfType<'get'>, member: string, who: string): ResultWording {

@@ -2,7 +2,7 @@
  * Builds notes: display data that travels next to the numeric trace rows. They summarize log entries, key changes, store alarms
  * and the status of a member.
  */
-import { deepEqual, formatHex, utf8Decode, ZERO_ID } from '../../base/index.ts';
+import { deepEqual, formatHex, keyText, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
 import { decodeClusterCommand, decodeCommand, decodeRequestId, putHeadroom } from '../../engine/server/index.ts';
@@ -30,7 +30,7 @@ export function noteChanges(
     const text = version === 0 ? undefined : utf8Decode(value.slice(0, MAX_NOTED_VALUE_SIZE));
     notes.push({
       index,
-      key: utf8Decode(key),
+      key: keyText(key),
       bytes: key,
       version,
       value: text,
@@ -100,9 +100,9 @@ export function noteOf(entry: Entry): EntryNote {
   const { requestId, request } = decodeCommand(entry.data);
   switch (request.type) {
     case 'put':
-      return { term, index, kind: 'put', key: utf8Decode(request.key), value: utf8Decode(request.value), requestId };
+      return { term, index, kind: 'put', key: keyText(request.key), value: utf8Decode(request.value), requestId };
     case 'deleteRange':
-      return { term, index, kind: 'delete', key: utf8Decode(request.key), value: utf8Decode(request.rangeEnd), requestId };
+      return { term, index, kind: 'delete', key: keyText(request.key), value: utf8Decode(request.rangeEnd), requestId };
     case 'txn':
       return { term, index, kind: 'txn', key: '', value: '', requestId };
     case 'leaseGrant':

@@ -13,15 +13,19 @@ import {
 } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
-/** The text that the journal records for a call. It has no flags, as in released runs: show `callLabel` instead. */
+/** The text that the journal records for a call. As in released runs, it has no flags and no escapes: show `callLabel` instead. */
 export function callText(request: ApiRequest): string {
+  return commandText(request, (key) => (key === '' || key === '\0' ? '""' : replaceControlChars(utf8Decode(key))));
+}
+
+function commandText(request: ApiRequest, textOf: (key: Bytes) => string): string {
   switch (request.type) {
     case 'put':
-      return `put ${readableKey(abridged(request.key))} ${replaceControlChars(utf8Decode(abridged(request.value)))}`;
+      return `put ${textOf(abridged(request.key))} ${replaceControlChars(utf8Decode(abridged(request.value)))}`;
     case 'range':
     case 'deleteRange':
     case 'watch':
-      return `${COMMAND_NAMES[request.type]} ${readableKey(abridged(request.key))}`;
+      return `${COMMAND_NAMES[request.type]} ${textOf(abridged(request.key))}`;
     default:
       return COMMAND_NAMES[request.type];
   }
@@ -60,8 +64,8 @@ export function enclosingCommand({ request, text }: { readonly request: ApiReque
 
 /** A call as the page names it: the command with its flags, unless the call was given a text of its own. */
 export function callLabel({ request, text = '' }: { readonly request: ApiRequest; readonly text?: string }): string {
-  const command = callText(request);
-  return text === '' || text === command ? [command, ...callFlags(request)].join(' ') : text;
+  const isPlain = text === '' || text === callText(request);
+  return isPlain ? [commandText(request, readableKey), ...callFlags(request)].join(' ') : text;
 }
 
 /** The arguments after the key and value: the range end, and the flags that change what is read, written or watched. */

@@ -1,6 +1,6 @@
 /** Derives the initial cluster from a scenario: member identities, disk contents and the initial store. */
 
-import { assert, utf8Decode, ZERO_ID } from '../../base/index.ts';
+import { assert, keyText, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { makeEntry } from '../../engine/raft/index.ts';
 import {
   type ClusterIdentity,
@@ -111,7 +111,7 @@ export function initialStoreOf(scenario: Scenario): InitialStore {
   const values = new Map<string, string>();
   for (const { kv } of saved?.kv.versions ?? []) {
     if (kv.key === '') continue; // a placeholder for a bumped revision
-    const key = utf8Decode(kv.key);
+    const key = keyText(kv.key);
     values.delete(key);
     if (kv.version > 0) values.set(key, utf8Decode(kv.value.slice(0, MAX_VALUE_LENGTH)));
   }

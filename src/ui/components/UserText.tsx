@@ -8,7 +8,7 @@ import styles from './UserText.module.css';
 import { Words } from './Words.tsx';
 
 /** The fields of `view` that hold keys, values, the names of locks and elections, and command lines. */
-const USER_FIELDS = ['falseCompare', 'key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
+const USER_FIELDS = ['compares', 'key', 'value', 'names', 'name', 'write', 'command', 'typed', 'text'];
 
 /** A time or a size, in either language. */
 const QUANTITY = /(\d+(?:\.\d+)? (?:(?:m?s|[kKMG]i?B)\b|毫?秒|分钟))/;

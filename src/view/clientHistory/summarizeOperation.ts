@@ -1,5 +1,5 @@
 /** Summarizes an operation for its bar in the client history, and gives the reason why a set of operations has no valid order. */
-import { replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { readableKey } from '../../base/index.ts';
 import { callLabel, type HistoryOperation, type HistoryPage } from '../../sim/index.ts';
 
 /** Bytes; longer values are not decoded. */
@@ -9,14 +9,10 @@ const MAX_VALUE_SIZE = 200;
 export function operationCommand({ request }: HistoryOperation): string {
   if (request.type === 'txn') {
     const key = request.compare[0]?.key;
-    return key === undefined ? 'txn' : `txn ${readable(key)}`;
+    return key === undefined ? 'txn' : `txn ${readableKey(key.slice(0, MAX_VALUE_SIZE))}`;
   }
   // A bar marks a serializable read by itself.
   return callLabel({ request: request.type === 'range' ? { ...request, serializable: false } : request });
-}
-
-function readable(bytes: string): string {
-  return replaceControlChars(utf8Decode(bytes.slice(0, MAX_VALUE_SIZE)));
 }
 
 export type HistoryConflict = NonNullable<HistoryPage['conflict']>;

@@ -1,6 +1,6 @@
 /** Builds the table of data, which has a row for each of the keys that matter most and a column for each member. */
 
-import { utf8Encode } from '../../base/index.ts';
+import { keyBytes } from '../../base/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { stopLabelOf } from '../frame/stopLabel.ts';
 import { hasBusyClients } from '../frame/workload.ts';
@@ -144,5 +144,5 @@ function cellOf(frame: Frame, member: MemberFrame, key: string): DataCell {
 }
 
 function compareBytes(a: string, b: string): number {
-  return utf8Encode(a) < utf8Encode(b) ? -1 : 1;
+  return keyBytes(a) < keyBytes(b) ? -1 : 1;
 }

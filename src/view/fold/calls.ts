@@ -1,6 +1,6 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
 
-import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { keyText, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
 import type { KeyRange } from '../../engine/kv/index.ts';
 import type { TxnOperation } from '../../engine/server/index.ts';
 import {
@@ -90,7 +90,7 @@ function askedKeyAfter(
 /** The key as the tables of keys spell it. Undefined for a range, and for a request without a key. */
 export function singleKeyOf(named: Request | TxnOperation | KeyRange): string | undefined {
   const isRange = 'rangeEnd' in named && named.rangeEnd !== '';
-  return 'key' in named && !isRange ? utf8Decode(named.key) : undefined;
+  return 'key' in named && !isRange ? keyText(named.key) : undefined;
 }
 
 /** Links the entries that a leader appends to the calls that proposed them. */

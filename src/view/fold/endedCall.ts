@@ -15,6 +15,7 @@ import {
 import { COMMAND_NAMES, type HistoryOperation, isRefusal, MAX_NOTED_VALUE_SIZE } from '../../sim/index.ts';
 import type { BegunCall, EndedCall, FailedTxn } from '../frame/callIndex.ts';
 import type { ResultFacts } from '../frame/commandResult.ts';
+import { nameCompares } from '../frame/compareText.ts';
 import { MAX_VALUE_LENGTH, shortKey, shortValue } from '../frame/keyChanges.ts';
 import { clusterFacts, commandStep } from './commandSteps.ts';
 
@@ -77,12 +78,12 @@ function currentReads(request: ApiRequest, response: UnaryResponse | undefined):
 
 function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFacts {
   if (request.type === 'put')
-    return { type: 'put', key: keyText(request.key), value: request.ignoreValue ? undefined : valueText(request.value) };
+    return { type: 'put', key: shownKey(request.key), value: request.ignoreValue ? undefined : valueText(request.value) };
   if (request.type === 'leaseRevoke') return { type: 'leaseRevoked', lease: formatHex(request.id) };
   if (request.type === 'range' && response.type === 'range') {
     const { kvs, count } = response;
     const only = kvs.length === 1 && !request.keysOnly ? kvs[0] : undefined;
-    const pair = only && { key: keyText(only.key), value: valueText(only.value), version: only.version };
+    const pair = only && { key: shownKey(only.key), value: valueText(only.value), version: only.version };
     return {
       type: 'get',
       count,
@@ -91,8 +92,15 @@ function responseFacts(request: ApiRequest, response: UnaryResponse): ResultFact
       ...(request.revision > 0 && { isPast: true }),
     };
   }
-  if (request.type === 'txn' && response.type === 'txn')
-    return { type: 'txn', succeeded: response.succeeded, compareCount: request.compare.length };
+  if (request.type === 'txn' && response.type === 'txn') {
+    const { succeeded } = response;
+    return {
+      type: 'txn',
+      succeeded,
+      compareCount: request.compare.length,
+      compares: nameCompares(succeeded ? request.compare : []),
+    };
+  }
   switch (response.type) {
     case 'deleteRange':
       return { type: 'delete', count: response.deleted };
@@ -151,7 +159,7 @@ function isWrite(request: ApiRequest): boolean {
   return ['put', 'deleteRange', 'compaction', 'leaseGrant', 'leaseRevoke'].includes(request.type);
 }
 
-function keyText(key: Bytes): string {
+function shownKey(key: Bytes): string {
   return shortKey(readableKey(key));
 }
 

@@ -57,8 +57,8 @@ export type ResultFacts =
       readonly type: 'txn';
       readonly succeeded: boolean;
       readonly compareCount: number;
-      /** A compare that was certainly false, as etcdctl spells it. */
-      readonly falseCompare?: string | undefined;
+      /** As etcdctl spells them: the first compares of a txn that succeeded, or one that was certainly false. */
+      readonly compares: readonly string[];
       /** It puts the key of a `lock` or `elect` command, which says nothing about who holds it. */
       readonly isEnqueue?: boolean;
       readonly changes?: KeyChanges | undefined;

@@ -1,5 +1,5 @@
 /** The keys that an entry changed, shortened for a sentence. */
-import { replaceControlChars, truncate } from '../../base/index.ts';
+import { printableKey, replaceControlChars, truncate } from '../../base/index.ts';
 import type { ChangeNote } from '../../sim/index.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { Frame } from './frame.ts';
@@ -34,6 +34,6 @@ export function shortValue(value: string): string {
 }
 
 export function shortKey(key: string): string {
-  const characters = [...replaceControlChars(key)];
+  const characters = [...printableKey(key)];
   return characters.length > MAX_KEY_LENGTH ? `…${characters.slice(1 - MAX_KEY_LENGTH).join('')}` : characters.join('');
 }

@@ -1,5 +1,5 @@
 /** Lists the fields of a causal event for the inspector. Messages have their own view (`messageDetails.ts`). */
-import { formatHex, utf8Decode } from '../../base/index.ts';
+import { formatHex, keyText } from '../../base/index.ts';
 import type { CausalEvent, Configuration, EventOf, RoleState, Tally } from '../../sim/index.ts';
 import { entriesValue, type FieldValue, membersValue, numberValue, ROLE_OF, termValue, textValue } from './fieldValue.ts';
 
@@ -160,7 +160,7 @@ function configFields({ voters, votersOutgoing, learners, quorum }: Configuratio
 }
 
 function keyFields(keys: readonly string[]): readonly EventField[] {
-  const shown = [...keys.slice(0, MAX_KEYS).map(utf8Decode), ...(keys.length > MAX_KEYS ? ['…'] : [])];
+  const shown = [...keys.slice(0, MAX_KEYS).map(keyText), ...(keys.length > MAX_KEYS ? ['…'] : [])];
   return keys.length === 0 ? [] : [field('keys', textValue(shown.join(', ')))];
 }
 

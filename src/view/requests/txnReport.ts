@@ -1,8 +1,9 @@
 /** Merges a transaction with its outcome, including the values that decided each compare. */
-import { formatHex, readableBytes, ZERO_ID } from '../../base/index.ts';
-import { type KeyValue, pairHolds } from '../../engine/kv/index.ts';
-import { COMPARE_OPERATORS, type Compare, type TxnOperation, type TxnRequest } from '../../engine/server/index.ts';
+import { readableBytes } from '../../base/index.ts';
+import { pairHolds } from '../../engine/kv/index.ts';
+import type { Compare, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
 import type { TxnOutcome } from '../../sim/index.ts';
+import { compareText, formatOperand } from '../frame/compareText.ts';
 import type { CompareReport, TxnReport } from './types.ts';
 
 type Evaluation = TxnOutcome['compares'][number];
@@ -31,23 +32,11 @@ export function txnReport(txn: TxnRequest, outcome: TxnOutcome | undefined): Txn
 }
 
 export function compareReport(compare: Compare, evaluated: Evaluation | undefined): CompareReport {
-  const { key, rangeEnd, target, result } = compare;
-  const keys = rangeEnd === '' ? readableBytes(key) : `[${readableBytes(key)}, ${readableBytes(rangeEnd)})`;
-  // etcdctl requires quotes around numbers too.
-  const operand = target === 'value' ? formatOperand(target, compare) : `"${formatOperand(target, compare)}"`;
-  return { compare, text: `${target}(${keys}) ${COMPARE_OPERATORS[result]} ${operand}`, result: evaluated && resultOf(evaluated) };
+  return { compare, text: compareText(compare), result: evaluated && resultOf(evaluated) };
 }
 
 function resultOf({ compare, holds, pairs }: Evaluation): CompareReport['result'] {
   const pair = pairs.find((each) => pairHolds(compare, each) === holds);
   const witness = pair && { key: readableBytes(pair.key), actual: formatOperand(compare.target, pair) };
   return { holds, exists: pairs.length > 0, witness };
-}
-
-export function formatOperand(target: Compare['target'], fields: Partial<KeyValue>): string {
-  const { value = '', lease = ZERO_ID, version = 0, createRevision = 0, modRevision = 0 } = fields;
-  if (target === 'value') return readableBytes(value);
-  if (target === 'lease') return formatHex(lease);
-  if (target === 'version') return String(version);
-  return String(target === 'create' ? createRevision : modRevision);
 }

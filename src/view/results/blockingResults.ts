@@ -1,6 +1,6 @@
 /** The results of commands that keep running, which change with the playhead: `lock`, `elect` and `watch`. */
 
-import { utf8Decode } from '../../base/index.ts';
+import { keyText } from '../../base/index.ts';
 import type { CommandResult, ResultContext } from '../frame/commandResult.ts';
 import { exactTime, hasPassed } from '../frame/discreteState.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
@@ -20,7 +20,7 @@ export function blockingResultOf(frame: Frame, call: number): CommandResult | un
 export function contenderResults(frame: Frame, index = 0): readonly CommandResult[] {
   const changes = frame.changesAt.get(index) ?? [];
   return (frame.lockSessions ?? []).flatMap((session) => {
-    const ownKey = utf8Decode(session.key);
+    const ownKey = keyText(session.key);
     return (changes.some(({ key }) => key === ownKey) && lockResult(frame, session, session.calls[0] ?? 0)) || [];
   });
 }

@@ -2,22 +2,19 @@
  * Finds a false compare of a failed txn. The response does not name one, so they are evaluated against the recorded changes of
  * keys.
  */
-import { formatHex, truncate, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { formatHex, keyText, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type Compare, pairHolds } from '../../engine/kv/index.ts';
 import { MAX_NOTED_VALUE_SIZE } from '../../sim/index.ts';
 import type { FailedTxn } from '../frame/callIndex.ts';
+import { nameCompares } from '../frame/compareText.ts';
 import type { LogTables } from '../frame/logTypes.ts';
-import { compareReport } from '../requests/txnReport.ts';
-
-/** Characters. */
-const MAX_TEXT_LENGTH = 56;
 
 /** @param tables undefined unless they hold every change of the store */
-export function falseCompareOf({ compares, revision }: FailedTxn, tables: LogTables | undefined): string | undefined {
+export function falseCompareOf({ compares, revision }: FailedTxn, tables: LogTables | undefined): readonly string[] {
   const results = compares.map((compare) => tables && evaluate(compare, tables, revision));
   const suspects = compares.filter((_, i) => results[i] !== true);
   const found = suspects.length === 1 ? suspects[0] : compares[results.indexOf(false)];
-  return found && truncate(compareReport(found, undefined).text, MAX_TEXT_LENGTH);
+  return nameCompares(found ? [found] : []);
 }
 
 /** Returns undefined for a range of keys, for the order of leases, and for a value that is not recorded exactly. */
@@ -25,7 +22,7 @@ function evaluate(compare: Compare, { changes, revisionAt }: LogTables, revision
   const { key } = compare;
   if (compare.rangeEnd !== '') return undefined;
   const revisionOf = (index = 0): number => revisionAt.get(index) ?? Number.POSITIVE_INFINITY;
-  const history = (changes.get(utf8Decode(key)) ?? []).filter(({ bytes, index }) => bytes === key && revisionOf(index) <= revision);
+  const history = (changes.get(keyText(key)) ?? []).filter(({ index }) => revisionOf(index) <= revision);
   const last = history.at(-1);
   if (last?.value === undefined) return pairHolds(compare, undefined);
   if (compare.target === 'lease') {

@@ -68,11 +68,10 @@ export function attachedKey({ leases }: Frame, { changes }: LogTables, lease: st
 
 /** The first key that an entry has put without its previous lease. */
 export function detachedKey({ changes, changesAt }: LogTables, index: number): DetachedKey | undefined {
-  for (const { key, bytes, version = 0, lease } of changesAt.get(index) ?? []) {
+  for (const { key, version = 0, lease } of changesAt.get(index) ?? []) {
     const history = version > 1 ? (changes.get(key) ?? []) : [];
     const previous = history[firstWhere(history.length, (i) => (history[i]?.index ?? 0) >= index) - 1];
-    if (previous?.lease !== undefined && previous.lease !== lease && previous.bytes === bytes)
-      return { key: shortKey(key), lease: previous.lease };
+    if (previous?.lease !== undefined && previous.lease !== lease) return { key: shortKey(key), lease: previous.lease };
   }
   return undefined;
 }

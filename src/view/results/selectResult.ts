@@ -124,7 +124,7 @@ function withLogFacts(result: CommandResult, evidence: CallEvidence): CommandRes
     case 'leaseRenewed':
       return result;
     case 'txn':
-      return { ...result, entry, changes: changes(), falseCompare: falseCompareIn(evidence) };
+      return { ...result, entry, changes: changes(), compares: falseCompareIn(evidence) ?? result.compares };
     case 'leaseRemaining':
       return { ...result, restartedIn: restartingTerm(frame, result.lease, call) };
     case 'leaseRevoked':
@@ -173,7 +173,7 @@ function withHistoryFacts(result: CommandResult, { frame, call, tables, ownIndex
   }
 }
 
-function falseCompareIn({ frame, call, tables, isOneHistory }: CallEvidence): string | undefined {
+function falseCompareIn({ frame, call, tables, isOneHistory }: CallEvidence): readonly string[] | undefined {
   const hasEveryChange = isOneHistory && call.generation === 0 && frame.initialStore.index === 0 && frame.unsafe.length === 0;
   return call.failedTxn && falseCompareOf(call.failedTxn, hasEveryChange ? tables : undefined);
 }

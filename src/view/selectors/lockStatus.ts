@@ -3,7 +3,7 @@
  * store decides this, so a client may not know yet.
  */
 
-import { formatHex, readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
+import { formatHex, keyText, readableKey, replaceControlChars } from '../../base/index.ts';
 import { committedEntry } from '../facts/fate.ts';
 import { hasPassed } from '../frame/discreteState.ts';
 import { isLeaseRevoke } from '../frame/entryTexts.ts';
@@ -21,8 +21,8 @@ interface KeyLifetime {
 
 /** Returns undefined until the contender's key is in the store. @param applied the last index to read */
 export function lockStatusOf(frame: Frame, contender: LockContender, applied = highestAppliedIndex(frame)): LockStatus | undefined {
-  const lifetimes = keyLifetimes(frame, utf8Decode(`${contender.name}/`), applied);
-  const ownKey = utf8Decode(contender.key);
+  const lifetimes = keyLifetimes(frame, keyText(`${contender.name}/`), applied);
+  const ownKey = keyText(contender.key);
   const at = lifetimes.findLastIndex(({ key }) => key === ownKey);
   const own = lifetimes[at];
   if (own === undefined) return undefined;
@@ -76,7 +76,7 @@ function keyLifetimes(frame: Frame, prefix: string, applied: number): readonly K
 }
 
 function sessionOf({ lockSessions }: Frame, key: string): LockSession | undefined {
-  return lockSessions?.find((session) => utf8Decode(session.key) === key);
+  return lockSessions?.find((session) => keyText(session.key) === key);
 }
 
 function ownerOf(frame: Frame, { key }: KeyLifetime): LockOwner {

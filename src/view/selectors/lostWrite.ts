@@ -15,8 +15,7 @@ export interface LostWrite {
   /** The latest lost change, shortened for a sentence. The value is undefined for a deletion. */
   readonly key: string;
   readonly value: string | undefined;
-  /** The whole key. */
-  readonly bytes: string;
+  readonly wholeKey: string;
   /** The members that had the first lost entry, and were wiped. */
   readonly wiped: readonly string[];
 }
@@ -44,7 +43,7 @@ export function describeLoss({ callIndex }: Frame, { from, to, since, wiped }: C
     since,
     count: writes.length,
     key: shortKey(last.key),
-    bytes: last.bytes ?? last.key,
+    wholeKey: last.key,
     value: last.value === undefined ? undefined : shortValue(last.value),
     wiped: wiped.map(memberName),
   };

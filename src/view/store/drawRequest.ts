@@ -20,7 +20,7 @@ import {
   type UnaryResponse,
 } from '../../engine/server/index.ts';
 import { callLabel } from '../../sim/index.ts';
-import { compareReport, formatOperand } from '../requests/txnReport.ts';
+import { compareText, formatOperand } from '../frame/compareText.ts';
 import type { DrawnCompare, DrawnOperation, DrawnRequest, StoreBar } from './storeChart.ts';
 import { rowOfKey, rowRangeOf } from './storeRows.ts';
 
@@ -178,7 +178,7 @@ function drawCompares(
   const impliedByResponse = succeeded === true || results.length === 1 ? succeeded : undefined;
   return txn.compare.map((compare, i) => ({
     range: rowRangeOf(keys, compare),
-    text: compareReport(compare, undefined).text,
+    text: compareText(compare),
     expected: `${compare.target} ${COMPARE_OPERATORS[compare.result]} ${formatOperand(compare.target, compare)}`,
     field: compare.target === 'create' || compare.target === 'mod' ? `${compare.target}_revision` : compare.target,
     revision,

@@ -1,5 +1,5 @@
 /** The history query of the leases, by the leader's clock. */
-import { formatHex, type Id64, utf8Decode } from '../../base/index.ts';
+import { formatHex, type Id64, keyText } from '../../base/index.ts';
 import { type History, leasesAt, type SimTime } from '../../sim/index.ts';
 import type { PastLeases } from './leaseData.ts';
 
@@ -15,7 +15,7 @@ export function leasesOf(history: History, time: SimTime, isWanted?: (id: Id64) 
       endsAt,
       ...(rate !== 1 && { rate }),
       isExtended,
-      keys: keys.slice(0, MAX_LEASE_KEYS).map(utf8Decode),
+      keys: keys.slice(0, MAX_LEASE_KEYS).map(keyText),
       keyCount: keys.length,
     })),
   };

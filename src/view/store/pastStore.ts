@@ -2,7 +2,7 @@
  * Evaluates txns on the store before any entry. The trace says which keys an entry changed, and its request gives their values and
  * leases.
  */
-import { type Bytes, firstWhere, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, firstWhere, keyBytes, keyText, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import { type Compare, type KeyValue, pairHolds, rangeContains } from '../../engine/kv/index.ts';
 import type { ApiRequest, PutRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
@@ -34,7 +34,7 @@ export function appliedLease(
   key: string,
 ): string | undefined {
   const store = replayedStore(frame, appliedRequests(frame, journal, appliedIndex));
-  const lease = store(utf8Encode(key), appliedIndex + 1)?.lease;
+  const lease = store(keyBytes(key), appliedIndex + 1)?.lease;
   return lease === ZERO_ID ? undefined : lease;
 }
 
@@ -69,7 +69,7 @@ type Contents = Partial<Pick<KeyValue, 'value' | 'lease'>>;
 /** A workload's put has no request in the journal, so only the start of its value is known. */
 function storeOf(frame: Frame, contentsOf: (key: Bytes, index: number) => Contents | undefined): KeyReader {
   return (key, index) => {
-    const changes = frame.changes.get(utf8Decode(key)) ?? [];
+    const changes = frame.changes.get(keyText(key)) ?? [];
     const at = firstWhere(changes.length, (i) => (changes[i]?.index ?? 0) >= index) - 1;
     const last = changes[at];
     if (last?.value === undefined) return undefined;

@@ -1,4 +1,5 @@
 /** Each watch's key range, its position, its events, and the changes that it has yet to receive. */
+import { keyBytes } from '../../base/index.ts';
 import type { StoreLag } from '../selectors/storeLag.ts';
 
 /** A watch's request, decoded for display. */
@@ -94,8 +95,10 @@ export function watchPosition({ state, revision, minRevision, startRevision, mis
 }
 
 /** Whether the key `changed` is within the watch's range. */
-export function watchCoversKey({ key, range, rangeEnd }: PastWatch, changed: string): boolean {
-  switch (range) {
+export function watchCoversKey(watch: PastWatch, changedKey: string): boolean {
+  const key = keyBytes(watch.key);
+  const changed = keyBytes(changedKey);
+  switch (watch.range) {
     case 'key':
       return changed === key;
     case 'prefix':
@@ -105,6 +108,6 @@ export function watchCoversKey({ key, range, rangeEnd }: PastWatch, changed: str
     case 'all':
       return true;
     case 'range':
-      return changed >= key && changed < rangeEnd;
+      return changed >= key && changed < keyBytes(watch.rangeEnd);
   }
 }

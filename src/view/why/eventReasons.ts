@@ -1,5 +1,5 @@
 /** Derives the reason of any causal event: the use of a rule that it results from, or else its own facts. */
-import { assert, formatHex, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
+import { assert, formatHex, keyText, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
 import { type CausalEvent, callLabel, type EventLog, type EventOf } from '../../sim/index.ts';
 import { describeAction } from '../fold/faults/table.ts';
@@ -182,9 +182,7 @@ export function responseReason(
     return { type: 'watchRefused', member, text };
   }
   const events = response?.type === 'watch' ? response.events : [];
-  const first = events.find(
-    ({ kv }) => kv.modRevision >= revision && (wantedKey === undefined || utf8Decode(kv.key) === wantedKey),
-  );
+  const first = events.find(({ kv }) => kv.modRevision >= revision && (wantedKey === undefined || keyText(kv.key) === wantedKey));
   if (first !== undefined) {
     const { key, version, modRevision } = first.kv;
     const isFresh = cause?.kind === 'apply' && cause.at === event.at && cause.revision === modRevision && cause.changes.length > 0;

@@ -1,5 +1,5 @@
 /** The history queries for a watch's events and for the queues of locks and elections. */
-import { formatHex, utf8Decode, ZERO_ID } from '../../base/index.ts';
+import { formatHex, keyText, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { type History, lockQueuesAt, type SimTime, watchEventsAt } from '../../sim/index.ts';
 import type { PastLock, PastWatchEvents } from '../../view/index.ts';
 
@@ -14,7 +14,7 @@ export function watchEventsOf(history: History, time: SimTime, calls: readonly n
     const { events, count } = watchEventsAt(history, call, time, MAX_EVENTS);
     const listed = events.map(({ time, event: { type, kv } }) => ({
       type,
-      key: utf8Decode(kv.key),
+      key: keyText(kv.key),
       value: utf8Decode(kv.value.slice(0, MAX_VALUE_LENGTH)),
       revision: kv.modRevision,
       time,
@@ -28,11 +28,11 @@ export function locksOf(history: History, time: SimTime, member: number): readon
   return lockQueuesAt(history, member, time)
     .slice(0, MAX_LOCKS)
     .map(({ name, contenders }) => ({
-      name: utf8Decode(name),
+      name: keyText(name),
       kind: contenders.some(({ kv, client }) => client > 0 && kv.value !== '') ? 'election' : 'lock',
       count: contenders.length,
       contenders: contenders.slice(0, MAX_CONTENDERS).map(({ kv, client }) => ({
-        key: utf8Decode(kv.key),
+        key: keyText(kv.key),
         value: utf8Decode(kv.value.slice(0, MAX_VALUE_LENGTH)),
         createRevision: kv.createRevision,
         lease: kv.lease === ZERO_ID ? '' : formatHex(kv.lease),

@@ -2,7 +2,7 @@
  * The table of history queries. The historian dispatches to it by name, and `RunHistory.query` takes its types from it, so a new
  * query is one new entry. The main thread imports only the types.
  */
-import { type Bytes, formatHex, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, formatHex, keyText, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { CompletionData } from '../../console/index.ts';
 import type { WatchRequest } from '../../engine/server/index.ts';
 import {
@@ -261,9 +261,9 @@ function displayWatch<W extends { readonly request: WatchRequest }>({
   const { key, rangeEnd, startRevision, noPut, noDelete, prevKv } = request;
   return {
     ...watch,
-    key: utf8Decode(key),
+    key: keyText(key),
     range: rangeKind(request),
-    rangeEnd: utf8Decode(rangeEnd),
+    rangeEnd: keyText(rangeEnd),
     startRevision,
     noPut,
     noDelete,

@@ -1,5 +1,5 @@
 /** Checks lease safety: a lease never expires early, and its revocation deletes all of its keys or none. */
-import { type Bytes, type Id64, utf8Decode, utf8Encode } from '../../../base/index.ts';
+import { type Bytes, type Id64, keyBytes, keyText } from '../../../base/index.ts';
 import type { UnaryResponse } from '../../../engine/server/index.ts';
 import { machineOf, monotonicTime } from '../../environment/machine.ts';
 import { SECOND, type SimTime } from '../../run/scenario.ts';
@@ -91,10 +91,10 @@ function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal:
   const isWrite = entry.revision > revision;
   if (isWrite ? proposal.deleted === undefined : !isExact) return !isWrite && keys.length === 0 ? 'holds' : 'undecided';
   const deleted = new Set(isWrite ? proposal.deleted : []);
-  const attached = new Set(keys.map(utf8Decode));
-  const survivor = keys.find((key) => !deleted.has(utf8Decode(key)));
+  const attached = new Set(keys.map(keyText));
+  const survivor = keys.find((key) => !deleted.has(keyText(key)));
   const unattachedKey = [...deleted].find((key) => !attached.has(key));
-  const key = survivor ?? (unattachedKey === undefined ? undefined : utf8Encode(unattachedKey));
+  const key = survivor ?? (unattachedKey === undefined ? undefined : keyBytes(unattachedKey));
   if (key === undefined) return 'holds';
   // The deleted keys may be those of a lost entry at this index.
   if (checker.isReplacedByWipe(entry.index, 0)) return 'undecided';

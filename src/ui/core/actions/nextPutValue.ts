@@ -1,4 +1,5 @@
 /** Chooses the value that the Put button writes. */
+import { keyWord } from '../../../base/index.ts';
 import type { Run, RunPlayback } from '../../../workers/index.ts';
 import { exampleKeyOf } from '../run/drill.ts';
 
@@ -22,5 +23,5 @@ function nextPutValue(run: RunPlayback, key: string): string {
 /** The command of a "Put a key" button. */
 export function nextPutLine(run: Run, followedKey: string): string {
   const key = exampleKeyOf(run, followedKey);
-  return `put ${key} ${nextPutValue(run, key)}`;
+  return `put ${keyWord(key)} ${nextPutValue(run, key)}`;
 }

@@ -1,7 +1,15 @@
 /** The followed key: that of the newest put. It can change with every put, so only the components that use it subscribe to it. */
 
 import { useEffect } from 'react';
-import { type Frame, followedKey, hasPassed, isKeyKnown, keyInQuestion, latestOwnKeys } from '../../../view/index.ts';
+import {
+  type Frame,
+  followedKey,
+  hasPassed,
+  isDeletedInHeadline,
+  isKeyKnown,
+  keyInQuestion,
+  latestOwnKeys,
+} from '../../../view/index.ts';
 import { clusterKindOf, stopsOf } from '../../../workers/index.ts';
 import { useApp } from '../appContext.tsx';
 import { useDisclosure } from '../disclosureContext.tsx';
@@ -15,8 +23,9 @@ export function useFollowedKey(): string {
 
 /**
  * The key whose value is shown below every member, or ''. If no member has the key in question, the latest other key takes its
- * place. A scenario with preset logs, like the Raft paper's cluster, is about terms and indexes, so it shows no key until one is
- * put. Up to a run's last stop it is the key of the newest put, which the texts may name.
+ * place, unless the headline speaks of it as deleted. A scenario with preset logs, like the Raft paper's cluster, is about terms
+ * and indexes, so it shows no key until one is put. Up to a run's last stop it is the key of the newest put, which the texts may
+ * name.
  */
 export function useShownKey(): string {
   return useFrame(useShownKeySelector());
@@ -41,6 +50,7 @@ function useShownKeySelector(): (frame: Frame) => string {
     const asked = isAfterStops ? keyInQuestion(frame, isWithheld, exampleCalls) : undefined;
     const key = asked ?? followedKey(frame) ?? storedKey;
     if (key === '' || isKeyKnown(frame, key)) return key;
+    if (key === asked && isDeletedInHeadline(frame, key, isWithheld, exampleCalls)) return key;
     const [latest = ''] = isAfterStops && !isWithheld ? latestOwnKeys(frame, 1) : [];
     return latest !== '' && isKeyKnown(frame, latest) ? latest : '';
   };

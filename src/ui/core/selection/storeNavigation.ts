@@ -1,5 +1,5 @@
 /** Moves the selection and the focus between the Store, the log and a request. */
-import { utf8Encode } from '../../../base/index.ts';
+import { keyBytes } from '../../../base/index.ts';
 import { appliedValue, isWorkloadCall, type RevisionOrigin, tablesOn } from '../../../view/index.ts';
 import type { AppServices } from '../appContext.tsx';
 import { NO_STORE_CHOICES } from '../arrangement/opened.ts';
@@ -34,7 +34,7 @@ export function showKeyInStore(app: AppServices, ordinal: number, key: string): 
   const member = frame.members[ordinal - 1];
   const modRevision = member && tablesOn(frame, member).revisionAt.get(appliedValue(frame, member, key).index);
   showMemberInStore(app, ordinal);
-  app.arrangement.dispatch({ type: 'set', selectedBar: { key: utf8Encode(key), modRevision: modRevision ?? 0 } });
+  app.arrangement.dispatch({ type: 'set', selectedBar: { key: keyBytes(key), modRevision: modRevision ?? 0 } });
 }
 
 /**

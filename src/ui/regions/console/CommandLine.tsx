@@ -1,6 +1,6 @@
 /** A pane's prompt: its sign, the input, the buttons beside it and the suggestions. */
 
-import { deepEqual, memberName } from '../../../base/index.ts';
+import { deepEqual, keyWord, memberName } from '../../../base/index.ts';
 import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { openTxnForm } from '../../core/actions/openTxnForm.ts';
@@ -64,7 +64,7 @@ export function CommandLine({
   const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
   // An example would contradict the task, and an arbitrary put could fail a challenge.
   const hasTask = usePageState((state) => state.challengeActions !== undefined || state.lessonView?.phase === 'handedOver');
-  const example = hasTask ? ANY_COMMAND : messages.console.example(followedKey);
+  const example = hasTask ? ANY_COMMAND : messages.console.example(keyWord(followedKey));
   // A request that has been sent by stepping no longer waits for play.
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));

@@ -1,19 +1,20 @@
 /** One key's row of the table of data. Each cell is a button that opens its member's Store at that key. */
 import { memo } from 'react';
-import { deepEqual, replaceControlChars } from '../../../base/index.ts';
+import { deepEqual, printableKey, replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { DataCell, DataColumn, DataRow as Row } from '../../../view/index.ts';
 import { ChangeMark } from '../../components/ChangeMark.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { showKeyInStore } from '../../core/selection/storeNavigation.ts';
-import { keyEnds, keyTail } from '../log/cellText.ts';
+import { keyDifferences, keyEnds, keyTail } from '../log/cellText.ts';
 import styles from './DataTable.module.css';
 
 interface DataRowProps {
   readonly row: Row;
   readonly position: number;
   readonly columns: readonly DataColumn[];
-  readonly keyChars: number;
+  /** The key as its column has room for it. */
+  readonly shownKey: string;
   /** The cells are too narrow to say that they are old, so their column's header does. */
   readonly isCompact: boolean;
   /** The column that has the table's tab stop, if this row has it. */
@@ -25,11 +26,21 @@ interface DataRowProps {
 /** The key of a lock or an election ends in a lease ID, so its name is at its start. */
 const LOCK_KEY = /\/[0-9a-f]{12,16}$/;
 
+/** Truncates the keys of the rows. Those that would then look the same keep the places where they differ. */
+export function keyLabels(rows: readonly Pick<Row, 'key'>[], maxWidth: number): readonly string[] {
+  const keys = rows.map(({ key }) => printableKey(key));
+  const labels = keys.map((key) => (LOCK_KEY.test(key) ? keyEnds(key, maxWidth) : keyTail(key, maxWidth)));
+  return keys.map((key, at) => {
+    const lookalikes = keys.filter((_, other) => other !== at && labels[other] === labels[at]);
+    return lookalikes.length === 0 ? (labels[at] ?? key) : keyDifferences(key, lookalikes, maxWidth);
+  });
+}
+
 export const DataRow = memo(function DataRow({
   row,
   position,
   columns,
-  keyChars,
+  shownKey,
   isCompact,
   tabStop,
   animates,
@@ -37,8 +48,7 @@ export const DataRow = memo(function DataRow({
 }: DataRowProps) {
   const app = useApp();
   const messages = useMessages();
-  const key = replaceControlChars(row.key);
-  const shownKey = LOCK_KEY.test(row.key) ? keyEnds(row.key, keyChars) : keyTail(row.key, keyChars);
+  const key = printableKey(row.key);
   return (
     <tr className={styles.row} data-key={row.key} data-is-in-question={row.isInQuestion || undefined}>
       <th scope="row" className={styles.key} title={key} translate="no">

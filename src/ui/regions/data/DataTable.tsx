@@ -1,13 +1,13 @@
 /** The table of data: what each member has applied, for as many keys as fit the box. */
 import { type KeyboardEvent, memo, useCallback, useRef, useState } from 'react';
-import { clamp, deepEqual } from '../../../base/index.ts';
+import { clamp, deepEqual, printableKey } from '../../../base/index.ts';
 import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQuestion } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { columnCount } from '../../core/format/textWidth.ts';
 import { useExampleCalls } from '../../core/hooks.ts';
 import { useAnimatesChanges } from '../../core/playhead/useAnimatesChanges.ts';
 import { useSampledFrame } from '../../core/playhead/useSampledFrame.ts';
-import { DataRow } from './DataRow.tsx';
+import { DataRow, keyLabels } from './DataRow.tsx';
 import styles from './DataTable.module.css';
 import { useTableRoom } from './useTableRoom.ts';
 
@@ -39,9 +39,9 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
   );
   const { selected: data } = useSampledFrame(select, deepEqual);
   const { columns, rows } = data;
-  const keyChars = isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow'];
+  const shownKeys = keyLabels(rows, isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow']);
   // The values get the room that neither the keys nor the count of other keys need.
-  const hasShortKeys = data.otherKeys === 0 && rows.every(({ key }) => columnCount(key) <= KEY_CHARS.short);
+  const hasShortKeys = data.otherKeys === 0 && rows.every(({ key }) => columnCount(printableKey(key)) <= KEY_CHARS.short);
   // A touch cell has a second line for its word.
   const isCompact = !isTouch && columns.length > maxFullColumns;
   const animates = useAnimatesChanges();
@@ -86,7 +86,7 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
               row={row}
               position={at}
               columns={columns}
-              keyChars={keyChars}
+              shownKey={shownKeys[at] ?? ''}
               isCompact={isCompact}
               tabStop={at === tabStop.row ? tabStop.column : undefined}
               animates={animates}

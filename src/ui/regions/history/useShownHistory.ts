@@ -1,7 +1,7 @@
 /** Queries the historian for the operations around a time, and chooses between them and those of a violation. */
 
 import { useMemo } from 'react';
-import { utf8Encode } from '../../../base/index.ts';
+import { keyBytes } from '../../../base/index.ts';
 import { type HistoryConflict, type HistoryOperation, historyVerdict, type OrderVerdict } from '../../../view/index.ts';
 import { useDisclosedUntil, useDisclosure } from '../../core/disclosureContext.tsx';
 import { useRun, useSequenceView, useTimedFrame } from '../../core/hooks.ts';
@@ -35,7 +35,7 @@ export function useShownHistory(centre: number | undefined): HistoryState {
   const playhead = useTimedFrame((frame) => frame.time);
   const around = Math.floor(centre ?? playhead);
   const page = useHistoryQuery(`${live} ${around} ${key}`, async (history) => ({
-    ...(await history.query('clientHistory', live + 1, { around, key: utf8Encode(key), limit: PAGE_SIZE })),
+    ...(await history.query('clientHistory', live + 1, { around, key: keyBytes(key), limit: PAGE_SIZE })),
     until: live,
   }));
   const conflict = page?.conflict !== undefined && page.conflict.time <= playhead ? page.conflict : undefined;

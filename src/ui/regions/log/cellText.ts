@@ -1,5 +1,5 @@
 /** The line of text in a log cell, and the truncation of keys and values. */
-import { replaceControlChars } from '../../../base/index.ts';
+import { printableKey, replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { isLeaseRevoke, isPlaceholder, isRequestOrInternalWrite, type LogCell } from '../../../view/index.ts';
 import { columnCount } from '../../core/format/textWidth.ts';
@@ -41,7 +41,7 @@ export function isInternal(key: string): key is keyof Messages['log']['internalE
 
 /** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
 export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
-  const characters = [...replaceControlChars(key)];
+  const characters = [...printableKey(key)];
   if (columnCount(characters.join('')) <= maxWidth) return characters.join('');
   let width = 1; // the ellipsis
   let from = characters.length;
@@ -57,11 +57,37 @@ export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
 /** Truncates a key in the middle, so that both its prefix and its last characters can be read. */
 export function keyEnds(key: string, maxWidth: number): string {
   const whole = keyTail(key, maxWidth);
-  if (whole === replaceControlChars(key)) return whole;
+  if (whole === printableKey(key)) return whole;
   const tail = keyTail(key, Math.ceil(maxWidth / 3) + 1);
-  const head = [...replaceControlChars(key.slice(0, 2 * maxWidth))];
+  const head = [...printableKey(key.slice(0, 2 * maxWidth))];
   while (head.length > 0 && columnCount(head.join('') + tail) > maxWidth) head.pop();
   return head.join('') + tail;
+}
+
+/** Truncates a key so that its ends can be read, and the places where it first differs from each of `others`. */
+export function keyDifferences(key: string, others: readonly string[], maxWidth: number): string {
+  const characters = [...key];
+  const differences = others.map((other) => [...other]).map((other) => characters.findIndex((each, i) => each !== other[i]));
+  return keepAround(characters, [...differences, characters.length - 1, 0], maxWidth);
+}
+
+/** Keeps the characters nearest to the given positions, as many as fit. */
+function keepAround(key: readonly string[], positions: readonly number[], maxWidth: number): string {
+  const kept = new Set<number>();
+  let text = '…';
+  for (let distance = 0; distance < maxWidth; distance++) {
+    for (const position of positions.flatMap((each) => [each + distance, each - distance])) {
+      if (key[position] === undefined || kept.has(position)) continue;
+      kept.add(position);
+      const longer = [...kept]
+        .sort((a, b) => a - b)
+        .map((i) => (i === 0 || kept.has(i - 1) ? key[i] : `…${key[i]}`))
+        .join('');
+      if (columnCount(longer) > maxWidth) return text;
+      text = longer;
+    }
+  }
+  return text;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { utf8Encode } from '../../../base/index.ts';
+import { keyBytes } from '../../../base/index.ts';
 import { entryOfRevision, leaseClock, type StoreWindow } from '../../../view/index.ts';
 import { useApp } from '../../core/appContext.tsx';
 import type { SelectedBar } from '../../core/arrangement/opened.ts';
@@ -33,7 +33,7 @@ export function LiveStoreChart() {
   const [position, setPosition] = useKeptState<Omit<StoreWindow, keyof ChartCapacity>>('storeChart.position', FOLLOW_REQUEST);
   const keys = useNamed('key');
   const revisions = useNamed('revision');
-  const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(utf8Encode), revisions: revisions.map(Number) } });
+  const data = useStoreChart({ ...capacity, ...position, named: { keys: keys.map(keyBytes), revisions: revisions.map(Number) } });
   useEffect(
     () => setPosition((own) => (keys.length + revisions.length > 0 ? FOLLOW_REQUEST : own)),
     [keys, revisions, setPosition],

@@ -2,6 +2,8 @@
 /** What the table of data, the log and the members show while a user types commands. n3 leads. */
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
+import { ZERO_ID } from '../../../../src/base/index.ts';
+import { nextPutLine } from '../../../../src/ui/core/actions/nextPutValue.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { useShownKey } from '../../../../src/ui/core/selection/followedKey.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
@@ -35,6 +37,7 @@ async function open(isFreePlay = true, form?: 'touch') {
   return {
     app,
     run,
+    grantedLease: cluster.grantedLease,
     all,
     texts,
     /** Client N is connected to member N. */
@@ -117,10 +120,55 @@ test('the table is one tab stop, and a cell opens its member’s Store at its ke
   });
 });
 
-test('the members show another key when theirs is gone', async () => {
-  const { type, texts } = await open();
-  for (const line of ['put color red', 'put a 1', 'del a']) await type(line);
+test.each([
+  { lines: ['del a'] },
+  { lines: ['put color blue', 'del a --prefix'] },
+  { lines: ['txn', 'value("color") = "red"', '', 'del a', '', ''] },
+  { lines: ['lease revoke LEASE'] },
+  { lines: ['lease timetolive LEASE'], seconds: 3 },
+])('the members show a deleted key while the headline speaks of it, and then another: $lines', async ({ lines, seconds }) => {
+  const { type, texts, grantedLease } = await open();
+  for (const line of ['put color red', 'lease grant 2']) await type(line);
+  const lease = grantedLease();
+  await type(`put a 1 --lease=${lease}`);
+  for (const line of lines) await type(line.replace('LEASE', lease), seconds ?? 0.1);
+  expect(texts('output')).toEqual(['a']);
+  await type('fault stop 2');
   expect(texts('output')).toEqual(['color']);
+});
+
+test('keys that are not UTF-8, or that look the same when shortened, are different rows', async () => {
+  const { app, run, type, rows, texts, all } = await open();
+  const keys = ['\xfe', '\xff', '\\xff'];
+  for (const [at, key] of keys.entries()) {
+    const request = {
+      type: 'put',
+      key,
+      value: `v${at}`,
+      lease: ZERO_ID,
+      prevKv: false,
+      ignoreValue: false,
+      ignoreLease: false,
+    } as const;
+    const call = {
+      type: 'call',
+      client: 1,
+      call: 100 + at,
+      endpoints: [1],
+      timeout: undefined,
+      requireLeader: false,
+      text: '',
+    } as const;
+    act(() => void run.act({ ...call, request }));
+    await type('');
+  }
+  expect(rows()).toEqual(['\\x5cxff|v2|v2|v2', '\\xfe|v0|v0|v0', '\\xff|v1|v1|v1']);
+  act(() => all('[data-region="data"] tbody button').at(-1)?.click());
+  expect(app.arrangement.getState().selectedBar?.key).toBe('\xff');
+  expect(nextPutLine(run, '\\xff')).toBe("put $'\\xff' green");
+
+  for (const site of ['east', 'west', 'weft']) await type(`put /${site}/services/database/primary/url 1`);
+  expect(new Set(texts('[data-region="data"] tbody th [aria-hidden]')).size).toBe(3);
 });
 
 test.each([true, false])('a discarded write stays beside its row until the next action (free play: %s)', async (isFreePlay) => {

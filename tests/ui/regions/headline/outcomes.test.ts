@@ -88,7 +88,9 @@ test.each([
 
 test.each([
   [[], 'With no compare'],
-  [['value("a") = "2"', 'version("a") = "2"'], 'All compares held'],
+  [['value("a") = "2"', 'version("a") = "2"'], 'value("a") = "2" and version("a") = "2" were true'],
+  [['create("b") = "0"'], 'create("b") = "0" was true'],
+  [['create("a") = "2"', 'mod("a") > "2"', 'value("long") != "x"', 'version("a") < "3"'], 'mod("a") > "2" and 2 more were true'],
   [['value("a") = "2"', 'create("a") = "2"', 'mod("a") = "2"', 'version("a") = "1"'], 'mod("a") = "2" was false'],
   [['create("b") = "0"', 'value("b") != "1"'], 'value("b") != "1" was false'],
   [['value("long") = "x"', 'value("a") = "2"'], 'value("long") = "x" was false'],

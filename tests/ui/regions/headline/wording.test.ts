@@ -99,7 +99,7 @@ test.each<Sentence>([
   ],
   [
     'A committed write was lost: k = new.',
-    { type: 'lostWrite', write: { index: 3, since: 0, count: 1, key: 'k', bytes: 'k', value: 'new', wiped: ['n1'] } },
+    { type: 'lostWrite', write: { index: 3, since: 0, count: 1, key: 'k', wholeKey: 'k', value: 'new', wiped: ['n1'] } },
   ],
   [
     'No majority: 2 of 5 are running.',

@@ -162,7 +162,7 @@ it('key truncation keeps the end, counts wide characters twice and never breaks 
     '…/job1',
     '任期任',
     '…任期',
-    'a·b',
+    'a\\x0ab',
     '👩name',
     '',
   ]);

@@ -1,4 +1,5 @@
 /** The place below a member: the end of its log, and its value of the key in question. */
+import { printableKey } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks, useNamed } from '../../../core/selection/useMention.ts';
@@ -102,7 +103,8 @@ function valueParts(
   width: number,
   layout: StageLayout,
 ): readonly [string, string, string] {
-  const { followedKey, value, isValueOld, pendingValue } = view;
+  const { value, isValueOld, pendingValue } = view;
+  const followedKey = printableKey(view.followedKey);
   const short = (text: string, beside: string, room = width) =>
     shorten([text], VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)), layout);
   const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';

@@ -1,6 +1,6 @@
 /** The keys and their bars. It is a table for screen readers, and one tab stop whose arrow keys select bars. */
 import { type KeyboardEvent, type Ref, useEffect, useId, useState } from 'react';
-import { deepEqual, utf8Decode } from '../../../../base/index.ts';
+import { deepEqual, keyText } from '../../../../base/index.ts';
 import { leaseClock, type StoreChartData, type StoreColumn } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { SelectedBar } from '../../../core/arrangement/opened.ts';
@@ -42,7 +42,7 @@ export function VersionGrid(props: VersionGridProps) {
   const activeRow = data.rows[cursor.row - data.firstRow];
   const activeBar = barNear(activeRow, cursor.revision);
   const marks = useMarks(() =>
-    data.member === 0 ? [] : data.rows.flatMap((row) => [`key ${utf8Decode(row.bytes)}`, `client ${lockOwner(row)}`] as const),
+    data.member === 0 ? [] : data.rows.flatMap((row) => [`key ${keyText(row.bytes)}`, `client ${lockOwner(row)}`] as const),
   );
   const newAfter = useAnimatedRevisions(data.revision, animates);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -92,7 +92,7 @@ export function VersionGrid(props: VersionGridProps) {
                 onClick={() => moveTo({ row: index, revision: Math.max(row.bars.at(-1)?.from ?? 0, layout.first) })}
               >
                 <code translate="no" aria-hidden="true">
-                  {marks.includes(`key ${utf8Decode(row.bytes)}`) ? <b data-mentioned>{name}</b> : name}
+                  {marks.includes(`key ${keyText(row.bytes)}`) ? <b data-mentioned>{name}</b> : name}
                 </code>{' '}
                 {!hidesCaption && (
                   <span aria-hidden="true">

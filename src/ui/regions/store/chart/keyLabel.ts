@@ -2,7 +2,7 @@
 import { shortHex } from '../../../../base/index.ts';
 import { type StoreRow, slashPrefix } from '../../../../view/index.ts';
 import { columnCount } from '../../../core/format/textWidth.ts';
-import { keyEnds } from '../../log/cellText.ts';
+import { keyDifferences, keyEnds } from '../../log/cellText.ts';
 
 /** A shorter prefix, such as `/app/`, saves too little to take a line. In characters. */
 const MIN_PREFIX_WIDTH = 7;
@@ -26,34 +26,11 @@ export function keyLabel(
   const nameOf = (whole: string) => keyEnds(shortenLeaseId(whole).slice(prefix.length), maxWidth);
   const name = nameOf(key);
   const lookalikes = neighbours.filter((other) => other.startsWith(prefix) && nameOf(other) === name);
-  if (lookalikes.length === 0) return { prefix, name };
-  const characters = [...key.slice(prefix.length)];
-  const differences = lookalikes
-    .map((other) => [...other.slice(prefix.length)])
-    .map((other) => characters.findIndex((character, i) => character !== other[i]));
-  return { prefix, name: keepAround(characters, [...differences, characters.length - 1, 0], maxWidth) };
+  const rests = lookalikes.map((other) => other.slice(prefix.length));
+  return { prefix, name: rests.length === 0 ? name : keyDifferences(key.slice(prefix.length), rests, maxWidth) };
 }
 
 /** The key of a lock or election ends in the id of its lease. */
 export function shortenLeaseId(key: string): string {
   return key.replace(/\/(?!\d+$)([0-9a-f]{15,16})$/, (_, id: string) => `/${shortHex(id)}`);
-}
-
-/** Keeps the characters nearest to the given positions, as many as fit. */
-function keepAround(key: readonly string[], positions: readonly number[], maxWidth: number): string {
-  const kept = new Set<number>();
-  let text = '…';
-  for (let distance = 0; distance < maxWidth; distance++) {
-    for (const position of positions.flatMap((each) => [each + distance, each - distance])) {
-      if (key[position] === undefined || kept.has(position)) continue;
-      kept.add(position);
-      const longer = [...kept]
-        .sort((a, b) => a - b)
-        .map((i) => (i === 0 || kept.has(i - 1) ? key[i] : `…${key[i]}`))
-        .join('');
-      if (columnCount(longer) > maxWidth) return text;
-      text = longer;
-    }
-  }
-  return text;
 }

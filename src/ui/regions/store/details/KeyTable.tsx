@@ -1,6 +1,6 @@
 /** The table of keys, values and revisions in a member's store at one revision. */
 
-import { utf8Decode } from '../../../../base/index.ts';
+import { keyText } from '../../../../base/index.ts';
 import type { KeyListing } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePageState } from '../../../core/hooks.ts';
@@ -55,7 +55,7 @@ export function KeyTable({ listing: { rows, revision, isNewest } }: { readonly l
               key={bytes}
               data-key={key}
               data-deleted={isDeleted || undefined}
-              data-followed={utf8Decode(bytes) === followed || undefined}
+              data-followed={keyText(bytes) === followed || undefined}
               data-related={highlighted}
               onPointerEnter={() => selection.getState().hover(target)}
               onPointerLeave={() => selection.getState().hover(undefined)}
@@ -66,7 +66,7 @@ export function KeyTable({ listing: { rows, revision, isNewest } }: { readonly l
                   className={styles.key}
                   translate="no"
                   title={messages.follow(key)}
-                  onClick={() => pageState.getState().followKey(utf8Decode(bytes))}
+                  onClick={() => pageState.getState().followKey(keyText(bytes))}
                 >
                   <span>{key}</span>
                 </button>

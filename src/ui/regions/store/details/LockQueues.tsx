@@ -1,7 +1,7 @@
 /**
  * The locks and elections in a member's store: who holds each, and who waits in which order. Shown above the keys and the leases.
  */
-import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
+import { keyBytes, replaceControlChars } from '../../../../base/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useClientName, useMessages } from '../../../core/appContext.tsx';
 import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
@@ -48,7 +48,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
             </span>
             {lease !== '' && <span className={shared.note}>{text.lease(`…${lease.slice(-4)}`)}</span>}
             <RevisionButton
-              storeKey={utf8Encode(key)}
+              storeKey={keyBytes(key)}
               revision={createRevision}
               term={entries.get(createRevision)?.term ?? 0}
               selected={highlightOf(createRevision) === 'selected'}

@@ -1,6 +1,6 @@
 /** The events that one watch has received. Selecting one highlights its revision and explains why it was sent. */
 
-import { replaceControlChars, utf8Encode } from '../../../../base/index.ts';
+import { keyBytes, replaceControlChars } from '../../../../base/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -46,8 +46,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 onClick={() => {
                   setExplained(isExplained ? undefined : idOf(event));
                   selection.getState().select(isExplained ? undefined : { type: 'revision', revision });
-                  if (!isExplained)
-                    arrangement.dispatch({ type: 'selectBar', bar: { key: utf8Encode(key), modRevision: revision } });
+                  if (!isExplained) arrangement.dispatch({ type: 'selectBar', bar: { key: keyBytes(key), modRevision: revision } });
                 }}
                 onPointerOver={(pointerEvent) => {
                   pointerEvent.stopPropagation(); // hovers the revision instead of the watch

@@ -1,7 +1,7 @@
 /** The Store's watches: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
 
 import type { ReactNode } from 'react';
-import { deepEqual, memberName } from '../../../../base/index.ts';
+import { deepEqual, keyWord, memberName } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
@@ -68,7 +68,7 @@ export function WatchList() {
         <EmptyState
           title={t.emptyTitle}
           why={t.emptyWhy}
-          act={<Button onClick={() => actions.runCommand(`watch ${followed}`)}>{t.emptyAction(followed)}</Button>}
+          act={<Button onClick={() => actions.runCommand(`watch ${keyWord(followed)}`)}>{t.emptyAction(followed)}</Button>}
         />
       )}
       <ul>
