@@ -14,6 +14,7 @@ import { CAMPAIGN_RULES, followersOf } from './stepUse.ts';
 
 /** A phase, and what tells its decisions from those of other operations. Numbers that do not apply are 0. */
 export interface PhaseTarget extends PhaseVisit {
+  readonly name: RowPhase['name'];
   readonly from: SimTime;
   readonly until: SimTime;
   /** The steps of the phase's events are before this time. */
@@ -29,9 +30,13 @@ export interface PhaseTarget extends PhaseVisit {
 /** Only this much of a phase that is stuck is searched. */
 const MAX_SEARCH = 10 * SECOND;
 
-export function phaseTargetOf(operation: TrackedOperation, { phase, from = 0, until: end }: RowPhase, live: SimTime): PhaseTarget {
+export function phaseTargetOf(
+  operation: TrackedOperation,
+  { phase, name, from = 0, until: end }: RowPhase,
+  live: SimTime,
+): PhaseTarget {
   const until = Math.min(Math.max(from, end ?? live), from + MAX_SEARCH);
-  const times = { phase, from, until, searchEnd: Math.min(live, until + MAX_SPREAD + 1) };
+  const times = { phase, name, from, until, searchEnd: Math.min(live, until + MAX_SPREAD + 1) };
   const request = 'call' in operation ? operation : undefined;
   const { index = 0, leader = 0 } = request?.entry ?? {};
   return { ...times, id: operation.id, member: operation.member, call: request?.call.id ?? 0, index, leader };
@@ -105,7 +110,8 @@ const MATCHERS: Readonly<Record<OperationPhase, readonly Matcher[]>> = {
 
 export function phaseStep(log: EventLog, target: PhaseTarget): PlaybackStep | undefined {
   const steps = [...stepContents(log, target.from, target.searchEnd)].filter(([at]) => at < target.searchEnd);
-  for (const matches of MATCHERS[target.phase]) {
+  // A member that refuses a request may forward an alarm, but not the request.
+  for (const matches of target.name === 'refused' ? [ends, sends] : MATCHERS[target.phase]) {
     const isWanted = (item: StepItem) => item.event.at >= target.from && item.event.at <= target.until && matches(item, target);
     const found = steps.find(([, items]) => items.some(isWanted));
     if (found !== undefined) return { ...stepOf(log, found, isWanted), visit: { id: target.id, phase: target.phase } };

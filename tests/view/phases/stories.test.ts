@@ -9,7 +9,7 @@ import { type Action, freshScenario, linksAmong, MILLISECOND, type Scenario, SEC
 import { FULL_DISCLOSURE } from '../../../src/ui/core/arrangement/disclose.ts';
 import { DEFAULT_DRAWN } from '../../../src/ui/core/views/drawnParts.ts';
 import { clientViews } from '../../../src/ui/regions/stage/clients/clientViews.ts';
-import { explain, isPhaseDone, phaseRowOf, resultOf } from '../../../src/view/index.ts';
+import { explain, isPhaseDone, phaseRowOf, phaseTargetOf, resultOf } from '../../../src/view/index.ts';
 import { consolesOf } from '../../ui/inlineConsoles.ts';
 import { openInlineRun } from '../../ui/inlineRun.ts';
 import { headlineText } from '../headlineText.ts';
@@ -83,6 +83,12 @@ test.each([1, 3])('the alarm that a put at n%i raises is not its entry', async (
   ]);
   expect(result()).toMatchObject({ effect: 'none' });
   expect(run.frame().entryOfCall.size).toBe(0);
+  const { id = '', phases: [refusal] = [] } = phaseRowOf(run.frame(), 0) ?? {};
+  const operation = run.frame().phaseTable.get(id);
+  const target = operation && refusal && phaseTargetOf(operation, refusal, run.live());
+  expect((target && (await run.query('phaseStep', target.searchEnd, target)))?.at).toBeGreaterThanOrEqual(
+    result()?.at ?? run.live(),
+  );
 });
 
 test('an error is marked in the phase that has found it', async () => {
