@@ -2,11 +2,9 @@
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files
  * and folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, exported types have distinct
  * names, long files give a reason, cited paths exist, trace columns are read through accessors, only `ui/persistence` accesses
- * browser storage, only `ui/session` replaces the run, only layouts measure the window (scripts/checks/ownBox.ts), and no style sheet
- * uses `:has()`. It also applies scripts/checks/readability.ts and scripts/checks/sharedControls.ts.
- * Prints each violation as `file:line reason`, then a count.
- *
- *     npm run tidy
+ * browser storage, only `ui/session` replaces the run, only layouts measure the window (scripts/checks/ownBox.ts), and no style
+ * sheet uses `:has()`. It also applies scripts/checks/readability.ts and scripts/checks/sharedControls.ts. Prints each violation as
+ * `file:line reason`, then a count.      npm run tidy
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
