@@ -91,7 +91,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           key={cell.term}
           cell={cell}
           chars={column.chars}
-          isNamed={column.isNamed === true}
+          column={column}
           slidesIn={motion !== undefined}
           isDescribed={isDescribed}
         />
@@ -188,19 +188,19 @@ function lookAttributes({ term, fill, kind, compacted, isDoomed, isSettled }: Ce
 }
 
 interface CellContentProps extends CellProps {
-  readonly isNamed?: boolean;
+  readonly column?: LogColumn;
   readonly slidesIn?: boolean;
   /** Screen readers get the cell's description instead. */
   readonly isDescribed?: boolean;
 }
 
-function CellContent({ cell, chars, isNamed = false, slidesIn = false, isDescribed = false }: CellContentProps) {
+function CellContent({ cell, chars, column, slidesIn = false, isDescribed = false }: CellContentProps) {
   const messages = useMessages();
   const drawn = useDrawn();
   const { termLabel, notes } = messages.log;
   if (cell.term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   const note = cell.replacedBy !== 0 ? notes.conflict : cell.fill === 'committed' ? notes.notApplied : undefined;
-  const hasNoText = !drawn.internalEntries && !isNamed && !isWrite(cell) && !isPlaceholder(cell);
+  const hasNoText = !drawn.internalEntries && !column?.isNamed && !column?.isInternal && !isWrite(cell) && !isPlaceholder(cell);
   const term = cell.isDoomed ? <span className={styles.struckTerm}>{cell.term}</span> : cell.term;
   const content =
     hasNoText || chars === 0 ? (
@@ -216,7 +216,7 @@ function CellContent({ cell, chars, isNamed = false, slidesIn = false, isDescrib
             )}
           </span>
         )}
-        <span className={styles.text}>{cellText(messages, cell, chars)}</span>
+        <span className={styles.text}>{column?.isInternal ? messages.log.internal : cellText(messages, cell, chars)}</span>
       </>
     );
   const attributes = { className: styles.entry, translate: 'no', 'aria-hidden': isDescribed || undefined } as const;

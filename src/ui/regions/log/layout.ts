@@ -91,6 +91,8 @@ interface LogRequest {
   readonly namesAnyKind?: boolean;
   /** Whether the other entries that no client wrote are named too, in the room that is left. */
   readonly namesInternal?: boolean;
+  /** Whether the remaining entries that no client wrote say "internal", in place of a bare term. */
+  readonly labelsInternal?: boolean;
   /** Whether the note on a conflict gets room. */
   readonly hasNotes?: boolean;
   /** Whether the commit index, or "down", gets room beside the name. */
@@ -116,6 +118,8 @@ export interface LogColumn {
   readonly isFolded?: boolean;
   /** The headline names its entry, so it has a text even where the picture leaves out those of internal entries. */
   readonly isNamed?: boolean;
+  /** Its text is "internal". */
+  readonly isInternal?: boolean;
 }
 
 export interface DiscardedColumn extends Pick<LogColumn, 'width'> {
@@ -179,7 +183,10 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   // Large cells are followed by one empty column, at which a nextIndex can point.
   const maxCount = range.last - Math.max(0, startUp - 1) + (cellSize === undefined ? 0 : 1);
   const capacity = Math.max(mode === 'exact' ? lengthOf(range) : 1, Math.floor(room / tight));
-  const charsAt = (index: number, limit = MAX_CHARS) => textChars(frame, messages, index, hasNotes, limit);
+  const named = namedWithText(frame, namesAnyKind).filter((index) => index > startUp);
+  const isInternal = (index: number) => !named.includes(index) && saysInternal(entriesAt(frame, index), request);
+  const charsAt = (index: number, limit = MAX_CHARS) =>
+    isInternal(index) ? columnCount(messages.log.internal) : textChars(frame, messages, index, hasNotes, limit);
 
   /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
   const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {
@@ -195,7 +202,6 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     return fits(window) && [...wide.keys()].every((index) => contains(window, index)) ? window : undefined;
   };
 
-  const named = namedWithText(frame, namesAnyKind).filter((index) => index > startUp);
   let wide: WideColumns = new Map();
   let pitch = tight;
   const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
@@ -230,7 +236,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
     if (fold !== undefined) return { width: FOLD_COLUMN * font, chars: 0, foldsFrom: fold.first, isStartUp: index === startUp };
     const chars = wide.get(index);
     if (chars === undefined) return { width: pitch, chars: 0 };
-    return { width: widePitch(chars), chars, isNamed: namesAnyKind && named.includes(index) };
+    return { width: widePitch(chars), chars, isNamed: namesAnyKind && named.includes(index), isInternal: isInternal(index) };
   });
   return { ...window, columns, font, cellsAt, commitWidth, discarded };
 }
@@ -248,19 +254,27 @@ function widenNewWrites({ having, widen }: RowSpace, isFixed: boolean): void {
 /** @param lastOld a no-op up to this index is not named */
 function widenByImportance(space: RowSpace, frame: Frame, named: readonly number[], lastOld: number, request: LogRequest): void {
   const { having, widen, pad } = space;
-  const { namesNoop = true, namesInternal = false } = request;
+  const { namesNoop = true, namesInternal = false, labelsInternal = false } = request;
   const important = importantIndexes(frame, MAX_IMPORTANT);
   // The first two important entries, which in a partition are the writes of its sides, share the row before either is lengthened.
   for (const index of [...named.slice(0, 1), ...important.slice(0, 2)]) widen(index, FAIR_CHARS);
   const [noop] = having(({ kind, index }) => namesNoop && kind === 'noop' && index > lastOld);
   if (noop !== undefined) widen(noop, FAIR_CHARS, important.length === 0);
+  const [internal] = having((entry) => entry.index > lastOld && saysInternal([entry], request));
+  if (internal !== undefined) widen(internal, FAIR_CHARS, true);
   for (const index of new Set([...named, ...important])) {
     widen(index, FAIR_CHARS);
     widen(index, MAX_CHARS);
   }
   pad();
   for (const index of having(isWrite)) widen(index, MAX_CHARS, true);
-  if (namesInternal) for (const index of having((entry) => !isPlaceholder(entry))) widen(index, MAX_CHARS, true);
+  if (namesInternal || labelsInternal) for (const index of having((entry) => !isPlaceholder(entry))) widen(index, MAX_CHARS, true);
+}
+
+/** @param entries those of one column */
+function saysInternal(entries: readonly EntryText[], { labelsInternal = false, namesNoop = true }: LogRequest): boolean {
+  const hasOwnText = (entry: EntryText) => isWrite(entry) || isPlaceholder(entry) || (namesNoop && entry.kind === 'noop');
+  return labelsInternal && entries.length > 0 && !entries.some(hasOwnText);
 }
 
 /** px */

@@ -151,6 +151,7 @@ export function useLogLayout(
         // A lesson draws no entry that it has not introduced.
         namesAnyKind: drawn.internalEntries === true || !(isLesson || isGuided),
         namesInternal: drawn.internalEntries === true && !drawn.notes,
+        labelsInternal: foldsRuns && largeCells === undefined,
         hasNotes: drawn.notes === true,
       });
       const grid = drawnGrid(logGrid(frame, { columns: layout.columns.length, last: layout.last }, clearedAt), drawn, outcomes);

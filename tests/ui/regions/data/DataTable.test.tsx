@@ -198,6 +198,13 @@ test('internal entries are one cell, which the arrow keys pass over and a click 
   expect(row()).toContain('term3attrs');
 });
 
+test('a single entry that nobody wrote says that it is internal, even while a member lacks it', async () => {
+  const { type, texts } = await open();
+  for (const line of ['put a 1', 'fault stop 1', 'fault stop 2']) await type(line, 0.05);
+  await type('fault start 1', 1);
+  expect(texts('[data-member-row="1"] td[data-member] > :first-child')).toEqual(['start-up', 'term2a=1', 'term2internal']);
+});
+
 test('members show the same indexes, and one that is further behind shows its last entry', async () => {
   const { type, run } = await open();
   const endOf = (member: number) => {
