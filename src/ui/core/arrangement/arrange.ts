@@ -1,9 +1,9 @@
 /** Derives what the page shows from what the user has opened, what the activity requests, and the window. Pure. */
-import type { Mark, ShownView } from '../../../workers/index.ts';
-import type { Selectable } from '../stores/selection.ts';
-import { type Drawn, drawnIn, isSimplified, labelsMessages } from '../views/drawnParts.ts';
+import type { Mark } from '../../../workers/index.ts';
+import { type Drawn, drawnIn, isSimplified, labelsMessages, type ViewMode } from '../views/drawnParts.ts';
 import { type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
-import { isPanel, isTimeView, phoneTimeView, type ViewId } from '../views/viewIds.ts';
+import { isTimeView, phoneTimeView, type ViewId } from '../views/viewIds.ts';
+import { applyRequests } from './applyRequests.ts';
 import {
   chooseLayout,
   type DesktopLayout,
@@ -14,7 +14,8 @@ import {
   viewAboveAnswer,
 } from './desktopLayout.ts';
 import type { Disclosure } from './disclose.ts';
-import { closeDetails, NO_STORE_CHOICES, type Opened, type OpenedState } from './opened.ts';
+import type { Opened, OpenedState } from './opened.ts';
+import { type RequestedScreen, requestedScreenOf } from './requestedScreen.ts';
 import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */
@@ -36,15 +37,8 @@ export interface Surroundings
   readonly givenLength?: number | undefined;
 }
 
-/** The fields of `Opened` hold what is shown: for example, `panels` are those that fit. */
-export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isProjected' | 'disclosure' | 'notes'> {
-  /** There is a text that is too long for the headline. */
-  readonly hasTask: boolean;
-  readonly maxPanels: number;
-  /** The region that the activity has opened, even if the user has chosen another tab since. */
-  readonly requested: SubjectRegion | undefined;
-  /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
-  readonly isIsolated: boolean;
+/** What the page draws, wherever a layout places it. */
+interface Content {
   readonly subject: Subject | undefined;
   /** The subject's region, if it has an outline while nothing in it is marked. */
   readonly outlined: SubjectRegion | undefined;
@@ -58,11 +52,24 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
   readonly isFreePlay: boolean;
   /** In free play, no note is shown or edited either. A note keeps the log and the table as its author saw them. */
   readonly isUnguided: boolean;
-  readonly isEmbedded: boolean;
   /** Given logs of up to this length are the subject, and get large cells. A lesson and a stop keep their own picture. */
   readonly givenLength: number | undefined;
   /** The table of data stands below the log. */
   readonly hasData: boolean;
+}
+
+/** The fields of `Opened` hold what is shown: for example, `panels` are those that fit. */
+export interface Arrangement
+  extends Opened,
+    Content,
+    Pick<Surroundings, 'isPhone' | 'isEmbedded' | 'isProjected' | 'disclosure' | 'notes'> {
+  /** There is a text that is too long for the headline. */
+  readonly hasTask: boolean;
+  readonly maxPanels: number;
+  /** The region that the activity has opened, even if the user has chosen another tab since. */
+  readonly requested: SubjectRegion | undefined;
+  /** A request isolates the user's changes: they are discarded when the activity or its stop ends. */
+  readonly isIsolated: boolean;
   /** The console has a place of its own, and cannot be collapsed. */
   readonly isConsoleFixed: boolean;
   /** The console is open only because the window is high. */
@@ -78,97 +85,40 @@ export interface Arrangement extends Opened, Pick<Surroundings, 'isPhone' | 'isP
 const MIN_HEIGHT_FOR_KEYS = 600;
 
 export function arrange(state: OpenedState, requests: readonly ViewRequest[], surroundings: Surroundings): Arrangement {
-  const { isPhone, isEmbedded, disclosure, isInLesson, isPresentationMode } = surroundings;
-  const maxPanels = hasPanelColumn(surroundings) ? 2 : 1;
-  const stopParts = requests.findLast((request) => request.stopParts)?.stopParts;
-  const simpleParts = requests.findLast((request) => request.simpleParts)?.simpleParts;
-  const subject = isEmbedded ? undefined : requests.findLast(({ view, isSubject }) => view && isSubject)?.view;
+  const { isPhone, isEmbedded, disclosure, notes } = surroundings;
+  const screen = requestedScreenOf(requests, isEmbedded);
   const isConsoleOpenByDefault = surroundings.opensConsole && !state.hasConsoleChoice;
-  function apply(hasRoomForTable: boolean): Opened {
-    let opened = isConsoleOpenByDefault ? { ...state.own, isConsoleOpen: true } : state.own;
-    for (const request of requests) {
-      opened = { ...opened, ...(request.closesDetails && closeDetails(opened)), ...request.opens };
-      const view = isEmbedded ? undefined : openView(request, opened, { isPhone, hasRoomForTable });
-      opened = { ...opened, ...view, ...state.overrides[request.key] };
-    }
-    return opened;
-  }
+  const own = isConsoleOpenByDefault ? { ...state.own, isConsoleOpen: true } : state.own;
+  const apply = (hasRoomForTable: boolean) => applyRequests({ ...state, own }, requests, { isPhone, isEmbedded, hasRoomForTable });
 
-  const plain = apply(false);
-  const picture = { viewMode: plain.viewMode, stopParts, simpleParts };
-  const drawn = drawnIn(picture);
-  const isCrowded = drawn.prompt && (isPresentationMode || requests.some(({ opens }) => opens?.isConsoleOpen));
-  // A table must leave the chart its height. A phone's chart shows watches and leases, but only the table has create_revision.
-  const hasRoomForTable = isPhone
-    ? subject?.details === 'keys' && surroundings.height >= MIN_HEIGHT_FOR_KEYS
-    : !subject?.needsLog && (surroundings.height >= TALL_HEIGHT || !isCrowded);
-  const opened = hasRoomForTable ? apply(true) : plain;
-
-  const panels = isPhone ? [] : opened.panels.slice(-maxPanels);
-  const isEmpty = { console: !opened.isConsoleOpen, panel: panels.length === 0 };
-  const isStale = (opened.maximized === 'console' || opened.maximized === 'panel') && isEmpty[opened.maximized];
-  const maximized = isPhone || isStale ? undefined : opened.maximized;
-  const isFreePlay = (stopParts ?? simpleParts) === undefined && !requests.some(({ keepsCard }) => keepsCard);
-  const hasNote = surroundings.notes.length > 0 || surroundings.text === 'editor';
-  const isUnguided = isFreePlay && !hasNote;
-  const hasChanges = isUnguided || drawn.card === true;
-  const layoutInput: LayoutInput = {
-    hasQuestion: opened.selected?.type === 'question',
-    ...surroundings,
-    drawn,
-    subject,
-    view: opened.view,
-    panel: maximized === undefined || maximized === 'panel' ? panels.at(-1) : undefined,
-    isConsoleOpen: opened.isConsoleOpen,
-    hasTextBelowLog: hasChanges && disclosure.explanations,
-    maximized,
-  };
-  const view = isPhone ? opened.view : viewAboveAnswer(layoutInput);
-  const desktop = chooseLayout({ ...layoutInput, view });
-
-  const isSmall = surroundings.memberCount <= MAX_MEMBERS_ABOVE_LOG;
-  const subjectView = viewOfSubject(subject);
-  const namesLog = drawn.log === true && isSimplified(drawn) && (stopParts ?? simpleParts) !== undefined;
-  const hasInlineLog = isPhone && isInLesson && isSmall && (subjectView === 'log' || (subjectView === undefined && namesLog));
-  const isTaskAboutLog = requests.some((request) => request.offersLog) && !isSmall;
-  const inlineView = isPhone && !hasInlineLog ? (subjectView ?? (isTaskAboutLog ? 'log' : undefined)) : undefined;
+  // The drawn parts decide whether the Store's table fits, and that table changes no part.
+  const withoutTable = apply(false);
+  const content = contentOf(screen, withoutTable.viewMode, surroundings);
+  const { drawn } = content;
+  const opened = fitPanels(fitsStoreTable(screen, drawn, surroundings) ? apply(true) : withoutTable, surroundings);
+  const { view, desktop } = placeOnDesktop(opened, content, surroundings);
+  const inline = placeOnPhone(screen, drawn, surroundings);
 
   // Collapsed, the console would leave an empty column. The operator view has little else.
-  const fillsColumn = desktop.column === 'console' && drawn.prompt === true;
-  const isConsoleFixed = isPhone ? inlineView === 'console' : !disclosure.internals || (fillsColumn && !isEmbedded);
-  // A member or a line of the server log is marked instead, and a simplified stage needs no outline to be found.
-  const needsOutline =
-    subject?.region === 'stage' ? subject.member === undefined && drawn.panels : subject?.show?.line === undefined;
+  const fillsColumn = desktop.column === 'console' && drawn.prompt === true && !isEmbedded;
+  const isConsoleFixed = isPhone ? inline.inlineView === 'console' : fillsColumn || !disclosure.internals;
   return {
     ...opened,
+    ...content,
+    ...inline,
     view,
-    panels,
+    desktop,
     isConsoleOpen: opened.isConsoleOpen || isConsoleFixed,
-    maximized,
-    isPhone,
-    isProjected: surroundings.isProjected,
-    hasTask: surroundings.text !== undefined,
-    maxPanels,
-    requested: requests.flatMap(({ view, opens }) => [opens?.view, viewOfSubject(view)]).findLast(Boolean),
-    isIsolated: requests.some(({ isolates }) => isolates),
-    subject,
-    outlined: needsOutline && !requests.some(({ omitsOutline }) => omitsOutline) ? subject?.region : undefined,
-    drawn,
-    disclosure,
-    notes: surroundings.notes,
-    isStop: stopParts !== undefined,
-    labelsMessages: labelsMessages(picture),
-    hasChanges,
-    isFreePlay,
-    isUnguided,
-    isEmbedded,
-    givenLength: isInLesson || stopParts !== undefined ? undefined : surroundings.givenLength,
-    hasData: (isUnguided && disclosure.outcomes) || subject?.needsData === true,
     isConsoleFixed,
     isConsoleOpenByDefault,
-    desktop,
-    inlineView,
-    hasInlineLog,
+    requested: screen.region,
+    isIsolated: screen.isIsolated,
+    hasTask: surroundings.text !== undefined,
+    isProjected: surroundings.isProjected,
+    isPhone,
+    isEmbedded,
+    disclosure,
+    notes,
   };
 }
 
@@ -183,42 +133,77 @@ export function isViewShown({ isPhone, phoneTab, view, maximized = 'view', deskt
   return phoneTab === 'time' && id === phoneTimeView(view);
 }
 
-/** Opens a request's view, and closes whatever would take its place. */
-function openView(
-  { view, isSubject }: ViewRequest,
-  { panels, maximized, view: current }: Opened,
-  { isPhone, hasRoomForTable }: Readonly<Record<'isPhone' | 'hasRoomForTable', boolean>>,
-): Partial<Opened> | undefined {
-  if (view === undefined) return undefined;
-  const { region, show, details } = view;
-  const member = show?.member ?? 0;
-  const chosen: Partial<Opened> = {
-    selected: show && selectableOf(show),
-    panelMember: member,
-    phoneTab: 'stage',
-    maximized: (maximized === 'view' ? current : maximized) === region ? maximized : undefined,
-    ...(isSubject && { showsCluster: false }),
+function contentOf(screen: RequestedScreen, viewMode: ViewMode, surroundings: Surroundings): Content {
+  const { subject, isFreePlay } = screen;
+  const picture = { viewMode, ...screen.parts };
+  const drawn = drawnIn(picture);
+  const isStop = picture.stopParts !== undefined;
+  const isUnguided = isFreePlay && surroundings.notes.length === 0 && surroundings.text !== 'editor';
+  return {
+    subject,
+    outlined: screen.isSubjectOutlined && subject !== undefined && needsOutline(subject, drawn) ? subject.region : undefined,
+    drawn,
+    isStop,
+    labelsMessages: labelsMessages(picture),
+    hasChanges: isUnguided || drawn.card === true,
+    isFreePlay,
+    isUnguided,
+    givenLength: surroundings.isInLesson || isStop ? undefined : surroundings.givenLength,
+    hasData: (isUnguided && surroundings.disclosure.outcomes) || subject?.needsData === true,
   };
-  if (region === 'stage') return chosen;
-  if (region === 'log') return { ...chosen, view: region };
-  if (region === 'store') {
-    const storeDetails = hasRoomForTable ? details : undefined;
-    return { ...chosen, ...NO_STORE_CHOICES, view: region, storeMember: member, storeDetails, panels: [] };
-  }
-  if (isPhone) return chosen;
-  if (isPanel(region)) {
-    const others = panels.filter((other) => other !== region);
-    return { ...chosen, panels: [...others, region], ...(view.needsLog && { view: 'log' }) };
-  }
-  if (region === 'console') return { ...chosen, isConsoleOpen: true };
-  // While a lesson plays on, only the timeline stays open.
-  const isShown = isTimeView(region) && (isSubject || region === 'timeline' || region === current);
-  return { ...chosen, view: isShown ? region : 'log', panels: [] };
 }
 
-function selectableOf({ view, member, entry, call, message }: ShownView): Selectable | undefined {
-  if (entry !== undefined) return { type: 'entry', ...entry };
-  if (call !== undefined) return { type: 'call', call };
-  if (message !== undefined) return { type: 'flight', flight: message.id, sentAt: message.sentAt };
-  return view === 'inspector' && member !== undefined ? { type: 'member', member } : undefined;
+/** A member or a line of the server log is marked instead, and a simplified stage needs no outline to be found. */
+function needsOutline({ region, member, show }: Subject, drawn: Drawn): boolean {
+  return region === 'stage' ? member === undefined && drawn.panels === true : show?.line === undefined;
+}
+
+/** A table must leave the chart its height. A phone's chart shows watches and leases, but only the table has create_revision. */
+function fitsStoreTable({ subject, opensConsole }: RequestedScreen, drawn: Drawn, surroundings: Surroundings): boolean {
+  const { isPhone, height, isPresentationMode } = surroundings;
+  if (isPhone) return subject?.details === 'keys' && height >= MIN_HEIGHT_FOR_KEYS;
+  const isCrowded = drawn.prompt && (isPresentationMode || opensConsole);
+  return !subject?.needsLog && (height >= TALL_HEIGHT || !isCrowded);
+}
+
+/** Keeps the newest panels that fit. A closed console, or a place without panels, does not stay maximized. */
+function fitPanels(opened: Opened, surroundings: Surroundings): Opened & Pick<Arrangement, 'maxPanels'> {
+  const maxPanels = hasPanelColumn(surroundings) ? 2 : 1;
+  if (surroundings.isPhone) return { ...opened, maxPanels, panels: [], maximized: undefined };
+  const panels = opened.panels.slice(-maxPanels);
+  const isEmpty =
+    (opened.maximized === 'console' && !opened.isConsoleOpen) || (opened.maximized === 'panel' && panels.length === 0);
+  return { ...opened, maxPanels, panels, maximized: isEmpty ? undefined : opened.maximized };
+}
+
+function placeOnDesktop(opened: Opened, content: Content, surroundings: Surroundings): Pick<Arrangement, 'view' | 'desktop'> {
+  const { maximized } = opened;
+  const input: LayoutInput = {
+    ...surroundings,
+    drawn: content.drawn,
+    subject: content.subject,
+    view: opened.view,
+    panel: maximized === undefined || maximized === 'panel' ? opened.panels.at(-1) : undefined,
+    hasQuestion: opened.selected?.type === 'question',
+    isConsoleOpen: opened.isConsoleOpen,
+    hasTextBelowLog: content.hasChanges && surroundings.disclosure.explanations,
+    maximized,
+  };
+  const view = surroundings.isPhone ? opened.view : viewAboveAnswer(input);
+  return { view, desktop: chooseLayout({ ...input, view }) };
+}
+
+function placeOnPhone(
+  { subject, parts, isChallengeAboutLog }: RequestedScreen,
+  drawn: Drawn,
+  { isPhone, isInLesson, memberCount }: Surroundings,
+): Pick<Arrangement, 'inlineView' | 'hasInlineLog'> {
+  if (!isPhone) return { inlineView: undefined, hasInlineLog: false };
+  const subjectView = viewOfSubject(subject);
+  // A lesson hides the phone's tabs, so the log of a large cluster can be chosen in place of the diagram.
+  if (memberCount > MAX_MEMBERS_ABOVE_LOG)
+    return { inlineView: subjectView ?? (isChallengeAboutLog ? 'log' : undefined), hasInlineLog: false };
+  const namesLog = drawn.log === true && isSimplified(drawn) && (parts.stopParts ?? parts.simpleParts) !== undefined;
+  const hasInlineLog = isInLesson && (subjectView === undefined ? namesLog : subjectView === 'log');
+  return { inlineView: hasInlineLog ? undefined : subjectView, hasInlineLog };
 }

@@ -2,33 +2,35 @@
 
 import { type Mark, type PicturePart, type RunChallenge, type ShownView, SIMPLE_PARTS } from '../../../workers/index.ts';
 import { type Activity, originOf } from '../stores/activity.ts';
-import { drawnOf, type ViewMode } from '../views/drawnParts.ts';
+import type { ViewMode } from '../views/drawnParts.ts';
 import { type LessonView, type Subject, subjectOf } from '../views/subject.ts';
 import { isPanel, isStoreDetails, isTimeView } from '../views/viewIds.ts';
 import type { Disclosure } from './disclose.ts';
 import { NEW_CLUSTER, NO_STORE_CHOICES, NO_VIEWS, type Opened } from './opened.ts';
 
+/** Describes the screen that an activity, a challenge or a note asks for. */
 export interface ViewRequest {
   /** The user's changes override a request for as long as there is one with this key. */
   readonly key: string;
   /** The user's changes end with this request. Otherwise they are also their own. */
   readonly isolates?: boolean;
   readonly opens?: Partial<Opened> | undefined;
-  /** The views that only Detailed has buttons for are closed first. */
-  readonly closesDetails?: boolean;
   /** Its view is opened. */
   readonly view?: Subject | undefined;
-  /** The view is also outlined, and gets the room. On a phone it takes the cluster's place. */
-  readonly isSubject?: boolean;
-  readonly omitsOutline?: boolean;
-  /** Exactly these parts are drawn. */
-  readonly stopParts?: readonly PicturePart[] | undefined;
-  /** These parts replace those of Simple. */
-  readonly simpleParts?: readonly PicturePart[] | undefined;
-  /** The list of changes does not take the place of the quorum card. */
-  readonly keepsCard?: boolean;
-  /** On a phone whose tabs are hidden, the log can be chosen in place of the cluster. */
-  readonly offersLog?: boolean | undefined;
+  /**
+   * With an emphasis, the view is the subject: it gets the room, and on a phone it takes the cluster's place. `outline` also outlines
+   * it.
+   */
+  readonly emphasis?: 'room' | 'outline' | undefined;
+  /** Without a picture, the cluster is drawn as in free play. */
+  readonly picture?: RequestedPicture;
+}
+
+/** A `stop` draws exactly its parts. Otherwise the student acts, and the parts replace those of Simple. */
+interface RequestedPicture {
+  readonly type: 'stop' | 'handsOn' | 'challenge';
+  /** Only a challenge may leave them to Simple and Detailed. */
+  readonly parts?: readonly PicturePart[] | undefined;
 }
 
 export interface RequestInput {
@@ -64,12 +66,12 @@ const STORE_ACTIONS = ['write', 'lease', 'maintenance'];
 /** From the outermost to the innermost, which takes precedence. */
 export function requestsOf(input: RequestInput): readonly ViewRequest[] {
   const { lesson, challenge, noteParts, noteView } = input;
-  const requests = [
+  const requests: readonly (ViewRequest | undefined)[] = [
     input.isProjected ? { key: 'class', isolates: true, opens: NEW_CLUSTER } : undefined,
     ...(lesson === undefined ? [activityRequest(input)] : lessonRequests(lesson, input.isPhone)),
     challenge && challengeRequest(challenge, input),
-    noteParts && { key: 'notes', stopParts: noteParts, closesDetails: !drawnOf(noteParts).panels },
-    noteView && { key: `note ${JSON.stringify(noteView)}`, view: subjectOf({ show: noteView }), isSubject: true },
+    noteParts && { key: 'notes', picture: { type: 'stop', parts: noteParts } },
+    noteView && { key: `note ${JSON.stringify(noteView)}`, view: subjectOf({ show: noteView }), emphasis: 'outline' },
   ];
   return requests.filter((request) => request !== undefined);
 }
@@ -83,8 +85,13 @@ function activityRequest({ activity, rowSubject, hasUnsafeSwitch, isPhone }: Req
     opens: { ...NEW_CLUSTER, ...opens },
   });
   if (type === 'tutorial') {
-    const simpleParts = SIMPLE_PARTS.filter((part) => (part === 'log' ? rowSubject?.needsLog : part !== 'heartbeats'));
-    return { ...request({ ...NO_VIEWS, isConsoleOpen: !isPhone }, activity.row), view: rowSubject, isSubject: true, simpleParts };
+    const parts = SIMPLE_PARTS.filter((part) => (part === 'log' ? rowSubject?.needsLog : part !== 'heartbeats'));
+    return {
+      ...request({ ...NO_VIEWS, isConsoleOpen: !isPhone }, activity.row),
+      view: rowSubject,
+      emphasis: 'outline',
+      picture: { type: 'handsOn', parts },
+    };
   }
   if (type === 'mystery') return request(RULES, activity.number);
   if (type === 'practice')
@@ -103,13 +110,21 @@ function lessonRequests(lesson: LessonView, isPhone: boolean): readonly ViewRequ
   const opens = { ...NEW_CLUSTER, ...NO_VIEWS };
   const isStore = subject?.region === 'store';
   if (phase === 'challenge')
-    return [{ key: `${key} challenge`, isolates: true, keepsCard: true, opens: { ...opens, view: isStore ? 'store' : 'log' } }];
+    return [
+      {
+        key: `${key} challenge`,
+        isolates: true,
+        picture: { type: 'challenge' },
+        opens: { ...opens, view: isStore ? 'store' : 'log' },
+      },
+    ];
   const isAtStop = phase === 'stop' || phase === 'takenOver';
   // Playback leaves the Store or a panel its room. A phone shows the cluster instead, except between two stops on the Store.
   const keepsRoom = isPhone ? isStore && (isStoreNext || phase === 'branch') : isStore || isPanel(subject?.region);
   const hasPrompt = parts.includes('prompt');
   const keptStore = !isPhone && keptStoreMember !== undefined && { view: 'store' as const, storeMember: keptStoreMember };
-  const stop = {
+  const emphasis = lesson.hasOutline ? 'outline' : 'room';
+  const stop: ViewRequest = {
     key,
     isolates: true,
     opens: { ...opens, ...keptStore, ...(!hasPrompt && { isConsoleOpen: false }) },
@@ -118,16 +133,21 @@ function lessonRequests(lesson: LessonView, isPhone: boolean): readonly ViewRequ
       isStore && phase === 'playing'
         ? { ...subject, show: { view: 'store' as const, member: subject.show?.member ?? 0 } }
         : subject,
-    isSubject: isAtStop || keepsRoom,
-    omitsOutline: !lesson.hasOutline,
+    emphasis: isAtStop || keepsRoom ? emphasis : undefined,
+    picture: lessonPicture(lesson),
   };
-  // Until the student takes over, a quick action would look like the next step.
-  if (phase === 'stop' || phase === 'playing') return [{ ...stop, stopParts: parts.filter((part) => part !== 'quickActions') }];
-  const student = { key: 'takenOver', isolates: true };
-  if (phase === 'takenOver') return [stop, { ...student, stopParts: [...parts, 'prompt', 'quickActions'] }];
-  // The views follow the student's commands, whose results the clients show.
+  if (phase === 'stop' || phase === 'playing') return [stop];
+  // In a branch, the views follow the student's commands.
   const released = { ...NO_STORE_CHOICES, selected: undefined, panelMember: 0, viewMode: 'simple' } as const;
-  return [stop, { ...student, opens: released, simpleParts: [...parts, 'clients'] }];
+  return [stop, { key: 'takenOver', isolates: true, opens: phase === 'branch' ? released : undefined }];
+}
+
+function lessonPicture({ phase, parts }: LessonView): RequestedPicture {
+  // The clients show the results of the student's commands.
+  if (phase === 'branch') return { type: 'handsOn', parts: [...parts, 'clients'] };
+  if (phase === 'takenOver') return { type: 'stop', parts: [...parts, 'prompt', 'quickActions'] };
+  // Until the student takes over, a quick action would look like the next step.
+  return { type: 'stop', parts: parts.filter((part) => part !== 'quickActions') };
 }
 
 function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: RequestInput): ViewRequest {
@@ -137,7 +157,6 @@ function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: Re
   return {
     key: `challenge ${text.en}`,
     isolates: true,
-    closesDetails: viewMode === 'simple',
     opens: {
       ...NEW_CLUSTER,
       // A lesson has already chosen the views for its challenge.
@@ -151,9 +170,7 @@ function challengeRequest({ text, draw, show, allowed }: RunChallenge, input: Re
       ...(isTimeView(show) && { view: show }),
     },
     view,
-    isSubject: input.isPhone && view?.region === 'store' && !needsCluster,
-    simpleParts: draw,
-    keepsCard: true,
-    offersLog: draw?.includes('log'),
+    emphasis: input.isPhone && view?.region === 'store' && !needsCluster ? 'outline' : undefined,
+    picture: { type: 'challenge', parts: draw },
   };
 }
