@@ -194,90 +194,87 @@ function addBatch(index: SequenceIndex, { rows, start }: ReturnType<typeof batch
     for (; end < rows.count && rows.time[end] === rows.time[first]; end++) phases |= 1 << phaseOf(rows, end);
     for (let phase = 0; phases >> phase !== 0; phase++) {
       if ((phases & (1 << phase)) === 0) continue;
-      for (let i = first; i < end; i++) {
-        index.position = start + i;
-        if (phaseOf(rows, i) !== phase) continue;
-        const id = index.count;
-        addRow(index, rowAt(rows, i, currentRow));
-        if (index.count > id) addSubject(index, currentRow, id);
-      }
+      for (let i = first; i < end; i++) if (phaseOf(rows, i) === phase) addRow(index, rowAt(rows, i, currentRow), start + i);
     }
   }
   index.position = start + rows.count;
 }
 
+function addRow(index: SequenceIndex, row: Row, position: number): void {
+  if (row.kind === ROW_KIND.timer || row.kind === ROW_KIND.progress) return;
+  const id = index.count;
+  index.position = position;
+  (INDEXERS[row.kind] ?? addMark)(index, row);
+  if (index.count > id) addSubject(index, row, id);
+}
+
 /** Overwritten for each row, because an object for each of several hundred thousand rows would delay opening. */
 const currentRow = makeRow(0, 0, {});
 
-function addRow(index: SequenceIndex, row: Row): void {
-  const { kind, time, a, b, ref } = row;
-  if (kind === ROW_KIND.timer || kind === ROW_KIND.progress) return;
-  switch (kind) {
-    case ROW_KIND.send:
-    case ROW_KIND.copy: {
-      const id = addEvent(index, messageKindCode(SendRow.code(row)), time, a, b, time + SendRow.latency(row));
-      const sender = memberOf(index, a);
-      sender.sent.push(id);
-      sender.lastFlight = ref;
-      if (SendRow.isLost(row)) markLost(index, id, time + Math.floor(SendRow.latency(row) / 2), FATE.cut);
-      return;
-    }
-    case ROW_KIND.lost: {
-      const { lastCut } = index;
-      const isCut = lastCut?.time === time && lastCut.from === a && lastCut.to === b;
-      markLost(index, idOfFlight(index, a, ref), time, isCut ? FATE.cut : FATE.stopped);
-      return;
-    }
-    case ROW_KIND.messageFault: {
-      const effect = MessageFaultRow.effect(row);
-      const id = idOfFlight(index, a, ref);
-      if (effect === 'absent') index.ineffective.add(MessageFaultRow.order(row));
-      else if (isLossEffect(effect)) markLost(index, id, time, FATE[effect]);
-      else if (id !== undefined) {
-        index.columns.effect[id] = MESSAGE_FAULT_CODE[effect];
-        setEnd(index, id, effect === 'held' ? Number.POSITIVE_INFINITY : MessageFaultRow.arrivesAt(row));
-      }
-      return;
-    }
-    case ROW_KIND.link:
-      if (LinkRow.isCut(row)) index.lastCut = { from: a, to: b, time };
-      return;
-    case ROW_KIND.call:
-      index.requestOfCall.set(ref, addEvent(index, kindCode('client'), time, -a, b, CallRow.arrivesAt(row)));
-      return;
-    case ROW_KIND.answer:
-      addEvent(index, kindCode('client'), time, b, -a, AnswerRow.arrivesAt(row));
-      return;
-    case ROW_KIND.drop:
-      if (DropRow.isRequest(row)) markLost(index, index.requestOfCall.get(ref), time, FATE.stopped);
-      return;
-    case ROW_KIND.end:
-      if (
-        EndRow.outcomeCode(row) === OUTCOME_CODE.timeout ||
-        (EndRow.outcomeCode(row) === OUTCOME_CODE.canceled && !index.downloads.has(ref))
-      )
-        addEvent(index, kindCode('client'), time, -a, 0, time);
-      return;
-    case ROW_KIND.action: {
-      const action = index.recording.actions.get(ref);
-      if (action?.type === 'call') index.orderOfCall.set(action.call, ref);
-      if (action?.type === 'call' && action.request.type === 'snapshot') index.downloads.add(action.call);
-      if (action?.type === 'cancel') index.downloads.delete(action.call);
-      if (action === undefined || !isFault(action)) return;
-      addFault(
-        index.faults,
-        action,
-        addEvent(index, kindCode('fault'), time, 'member' in action ? action.member : 0, 0, time),
-        time,
-      );
-      return;
-    }
-    default: {
-      if (kind === ROW_KIND.boot) addBoot(index.faults, a, time);
-      const markKind = markKindOf(index, row);
-      if (markKind !== undefined) addEvent(index, kindCode(markKind), time, a, 0, time);
-    }
+type RowIndexer = (index: SequenceIndex, row: Row) => void;
+
+/** A row of any other kind is about one member, and `addMark` indexes it. */
+const INDEXERS: Readonly<Partial<Record<number, RowIndexer>>> = {
+  [ROW_KIND.send]: addMessage,
+  [ROW_KIND.copy]: addMessage,
+  [ROW_KIND.messageFault]: addMessageFault,
+  [ROW_KIND.action]: addAction,
+  [ROW_KIND.lost](index, { time, a, b, ref }) {
+    const { lastCut } = index;
+    const isCut = lastCut?.time === time && lastCut.from === a && lastCut.to === b;
+    markLost(index, idOfFlight(index, a, ref), time, isCut ? FATE.cut : FATE.stopped);
+  },
+  [ROW_KIND.link](index, row) {
+    if (LinkRow.isCut(row)) index.lastCut = { from: row.a, to: row.b, time: row.time };
+  },
+  [ROW_KIND.call](index, row) {
+    index.requestOfCall.set(row.ref, addEvent(index, kindCode('client'), row.time, -row.a, row.b, CallRow.arrivesAt(row)));
+  },
+  [ROW_KIND.answer]: (index, row) => addEvent(index, kindCode('client'), row.time, row.b, -row.a, AnswerRow.arrivesAt(row)),
+  [ROW_KIND.drop](index, row) {
+    if (DropRow.isRequest(row)) markLost(index, index.requestOfCall.get(row.ref), row.time, FATE.stopped);
+  },
+  [ROW_KIND.end](index, row) {
+    const code = EndRow.outcomeCode(row);
+    const isAborted = code === OUTCOME_CODE.timeout || (code === OUTCOME_CODE.canceled && !index.downloads.has(row.ref));
+    if (isAborted) addEvent(index, kindCode('client'), row.time, -row.a, 0, row.time);
+  },
+};
+
+function addMessage(index: SequenceIndex, row: Row): void {
+  const { time, a, b, ref } = row;
+  const id = addEvent(index, messageKindCode(SendRow.code(row)), time, a, b, time + SendRow.latency(row));
+  const sender = memberOf(index, a);
+  sender.sent.push(id);
+  sender.lastFlight = ref;
+  if (SendRow.isLost(row)) markLost(index, id, time + Math.floor(SendRow.latency(row) / 2), FATE.cut);
+}
+
+function addMessageFault(index: SequenceIndex, row: Row): void {
+  const effect = MessageFaultRow.effect(row);
+  const id = idOfFlight(index, row.a, row.ref);
+  if (effect === 'absent') index.ineffective.add(MessageFaultRow.order(row));
+  else if (isLossEffect(effect)) markLost(index, id, row.time, FATE[effect]);
+  else if (id !== undefined) {
+    index.columns.effect[id] = MESSAGE_FAULT_CODE[effect];
+    setEnd(index, id, effect === 'held' ? Number.POSITIVE_INFINITY : MessageFaultRow.arrivesAt(row));
   }
+}
+
+function addAction(index: SequenceIndex, { time, ref }: Row): void {
+  const action = index.recording.actions.get(ref);
+  if (action?.type === 'call') index.orderOfCall.set(action.call, ref);
+  if (action?.type === 'call' && action.request.type === 'snapshot') index.downloads.add(action.call);
+  if (action?.type === 'cancel') index.downloads.delete(action.call);
+  if (action === undefined || !isFault(action)) return;
+  const id = addEvent(index, kindCode('fault'), time, 'member' in action ? action.member : 0, 0, time);
+  addFault(index.faults, action, id, time);
+}
+
+function addMark(index: SequenceIndex, row: Row): void {
+  if (row.kind === ROW_KIND.boot) addBoot(index.faults, row.a, row.time);
+  const kind = markKindOf(index, row);
+  if (kind !== undefined) addEvent(index, kindCode(kind), row.time, row.a, 0, row.time);
 }
 
 /** The kind of a row about one member; undefined if it is no event, such as the log being read back at boot. */
@@ -364,7 +361,7 @@ function markLost(index: SequenceIndex, id: number | undefined, time: number, fa
   lost.splice(slot, 0, id);
 }
 
-function idOfFlight(index: SequenceIndex, sender: number, flight: number): number | undefined {
+export function idOfFlight(index: SequenceIndex, sender: number, flight: number): number | undefined {
   const { sent, lastFlight } = memberOf(index, sender);
   return sent[sent.length - 1 - (lastFlight - flight)];
 }
