@@ -44,6 +44,8 @@ function formatActivity(messages: Messages, activity: ClusterActivity, style: Ac
       return style.owner === undefined ? results.describe(activity.result, names)[1] : results.withClient(activity.result, names);
     case 'lock':
       return results.describeLock(activity.status, names.client, style.isPast)[1];
+    case 'messageOutcome':
+      return messages.messageOutcomes.sentence(activity, { isSimple: style.isSimple });
     case 'network':
       return formatNetwork(messages, activity.shape).statement;
     case 'fault':
@@ -81,6 +83,7 @@ export function formatChangeRow(messages: Messages, row: ChangeRow, isSimple = f
       messages,
       formatActivity(messages, activity, { owner, isSimple, isPast: true }),
       formatDuration(messages, activity),
+      activity.type === 'messageOutcome' && activity.isRule && messages.messageOutcomes.othersNotListed,
       !isBrief && activity.type === 'waits' && activity.state && messages.diagnoses.request(activity.state, true, isSimple),
       !isBrief &&
         activity.type === 'result' &&

@@ -95,7 +95,12 @@ function membersOf({ rules }: Messages, decisions: readonly StepDecision[]): Mem
 
 function eventLines(messages: Messages, subject: StepSubject & { readonly type: 'event' }, style: StepStyle): StepLines {
   const { steps, headline } = messages;
-  const { reason, call } = subject;
+  const { reason, call, ignored } = subject;
+  if (ignored !== undefined) {
+    const hasRule = reason.type === 'received' && !style.isSimple;
+    const rule = hasRule && reason.use !== undefined ? explainUse(messages, reason.to, reason.use).full : '';
+    return [messages.messageOutcomes.sentence(ignored, { isSimple: style.isSimple, isPresent: true }), rule];
+  }
   const result = call === undefined ? undefined : style.resultOf?.(call);
   if (result !== undefined) return [result.statement, result.reason];
   const client = messages.clientName(subject.client, 'start');

@@ -86,6 +86,7 @@ export {
   commandPartOf,
   enclosingCommand,
 } from './run/callText.ts';
+export { messageCode } from './run/classifyMessage.ts';
 export * from './run/clusterKind.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';

@@ -6,11 +6,13 @@
  * over, the line states the cluster's main condition, and does not return to an earlier change. The small line is the reason for
  * the large one.
  */
+
+import type { HeadlineSubject } from './exchange/chooseTopic.ts';
 import { isNews, ownerOf } from './explain/changeRows.ts';
 import { outranks, traitsOf } from './explain/changeTable.ts';
-import { mainCondition, otherCondition } from './explain/conditions.ts';
+import { isPlainSuccess, mainCondition, otherCondition } from './explain/conditions.ts';
 import { explainChange } from './explain/explainChange.ts';
-import type { Explanation } from './explain/explanation.ts';
+import type { ClusterActivity, Explanation } from './explain/explanation.ts';
 import { situationOf } from './explain/leadership.ts';
 import { awaitsOtherMembers } from './explain/pendingNews.ts';
 import { steadyLines } from './explain/phaseReasons.ts';
@@ -18,10 +20,11 @@ import { quorumReason } from './explain/quorumReason.ts';
 import type { Situation } from './explain/situation.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import { isLeftover } from './facts/currentDemo.ts';
+import { MESSAGE_VIEWS } from './fold/faults/messages.ts';
 import type { Change } from './frame/changeTypes.ts';
 import { memoize } from './frame/discreteState.ts';
 import type { Frame } from './frame/frame.ts';
-import { lateAfter } from './frame/timing.ts';
+import { areTogether } from './frame/timing.ts';
 
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explain/explanation.ts';
 export type { RequestState } from './frame/callPhase.ts';
@@ -60,8 +63,34 @@ export function explain(frame: Frame, options: HeadlineOptions = {}): Explanatio
 const findingOf = memoize((situation: Situation, exampleCalls: number) => {
   const change = chooseChange(situation, exampleCalls);
   const { activity, why } = (change && explainChange(change, situation)) ?? mainCondition(situation, exampleCalls);
+  const outcome = outcomeBeside(change, activity, situation);
+  if (outcome !== undefined) return { activity, why: { type: 'condition', condition: outcome } as const };
   return { activity, why: why ?? quorumReason(activity, situation) };
 });
+
+/** Tells the sequence diagram what the headline speaks of. */
+export function headlineSubjectOf(frame: Frame, isWithheld = false): HeadlineSubject {
+  const { activity, why } = explain(frame, { isWithheld });
+  return {
+    activity,
+    outcome: [activity, why.type === 'condition' ? why.condition : undefined].find((each) => each?.type === 'messageOutcome'),
+    change: chooseChange(situationOf(frame, isWithheld), 0),
+    actionAt: frame.changeList.findLast(({ type }) => type === 'action')?.at ?? 0,
+  };
+}
+
+/**
+ * The outcome of a message is the small line under the success that it did not prevent. That of a fault which stays in effect is
+ * the small line under the fault.
+ */
+function outcomeBeside(chosen: Change | undefined, activity: ClusterActivity | undefined, { frame, isWithheld }: Situation) {
+  const outcome = frame.changeList.findLast(({ type }) => type === 'messageOutcome' || type === 'action');
+  if (isWithheld || chosen === undefined || outcome?.type !== 'messageOutcome') return undefined;
+  if (outcome.isRule) return activity?.type === 'fault' && activity.fault.is in MESSAGE_VIEWS ? outcome : undefined;
+  const isSuccess = activity?.type === 'elected' || (activity?.type === 'result' && isPlainSuccess(activity.result));
+  // Some of a mixed group may have brought the success about.
+  return isSuccess && !outcome.isMixed && areTogether(frame.timing, chosen.at, outcome.at) ? outcome : undefined;
+}
 
 /** An action always takes the large line, so the changes before the latest action do not matter. */
 function chooseChange(situation: Situation, exampleCalls: number): Change | undefined {
@@ -79,9 +108,6 @@ function chooseChange(situation: Situation, exampleCalls: number): Change | unde
 }
 
 function keepsLine(chosen: Change, next: Change, situation: Situation): boolean {
-  const { timing } = situation.frame;
-  // A member or watch that misses a write is noticed only when it is late, and that still belongs to the write.
-  const areTogether = next.at - chosen.at <= lateAfter(timing) + timing.heartbeat;
-  const competes = areTogether || traitsOf(chosen).isLasting === true;
+  const competes = areTogether(situation.frame.timing, chosen.at, next.at) || traitsOf(chosen).isLasting === true;
   return competes && outranks(chosen, next) && explainChange(chosen, situation) !== undefined;
 }

@@ -54,7 +54,7 @@ export type { ExchangePhase, Repair } from './exchange/exchangeFacts.ts';
 export { type ChangeRow, changeRowsOf } from './explain/changeRows.ts';
 export { type Now, type NowPart, nowOf, statedParts } from './explain/now.ts';
 export type { ClusterActivity, Explanation, LeaderStatus, Rationale } from './explainHeadline.ts';
-export { explain, type HeadlineOptions } from './explainHeadline.ts';
+export { explain, type HeadlineOptions, headlineSubjectOf } from './explainHeadline.ts';
 export { isCurrent, isLatest, isOnlyWaiting } from './facts/currentDemo.ts';
 export { type ElectionObstacle, electionObstacleOf } from './facts/electionObstacle.ts';
 export { committedTerm, fateOf, isReplaced, revisionOfEntry } from './facts/fate.ts';
@@ -128,6 +128,7 @@ export {
   presentOrdinals,
   votersOf,
 } from './frame/membership.ts';
+export type { ArrivalOutcome, LossOutcome, MessageOutcome } from './frame/messageOutcome.ts';
 export { describeMessageFault, rulesBetween, withNamedLinks } from './frame/messageRules.ts';
 export { MESSAGE_TYPE_OF } from './frame/messageTypes.ts';
 export { countLinks, groupsIn } from './frame/networkChange.ts';

@@ -5,8 +5,8 @@
 import type { ClusterActivity, NamedWrites } from '../../view/explainHeadline.ts';
 import type { ClientName } from './clientName.ts';
 
-/** Results, faults and the network have their own messages. */
-export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'network' }>;
+/** Results, faults, the network and the outcomes of messages have their own messages. */
+export type HeadlineActivity = Exclude<ClusterActivity, { type: 'result' | 'lock' | 'fault' | 'network' | 'messageOutcome' }>;
 
 export interface ActivityStyle {
   /** The sentence names this client as the one whose request it is about. */

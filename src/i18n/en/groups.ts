@@ -46,6 +46,7 @@ export { lessons } from './lessons.ts';
 export { live } from './live.ts';
 export { log } from './log.ts';
 export { logEditor } from './logEditor.ts';
+export { messageOutcomes } from './messageOutcomes.ts';
 export { mystery } from './mystery.ts';
 export { network } from './network.ts';
 export { outline } from './outline.ts';

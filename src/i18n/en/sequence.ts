@@ -97,6 +97,13 @@ export const sequence = {
         `${list(names)} ${names.length === 1 ? 'hears from the leader and follows' : 'hear from the leader and follow'} it`,
     },
     shortRepairs: { overwrite: 'Log repair', snapshot: 'Snapshot', catchUp: 'Catch-up', contact: 'Members follow the leader' },
+    earlier: {
+      request: 'An earlier request',
+      election: 'An earlier election',
+      repair: 'An earlier repair',
+      message: 'An earlier message',
+    },
+    earlierAt: (subject: string, time: string) => `${subject}, at ${time}, not what has just happened`,
     later: (duration: string) => `${duration} later`,
     key: { fsync: 'on disk', commit: 'committed', lost: 'lost', path: 'decided the outcome' },
     down: 'down',

@@ -93,6 +93,8 @@ export const sequence: typeof english = {
       contact: (names) => `${names.join('、')} 收到消息，开始跟随 Leader`,
     },
     shortRepairs: { overwrite: '修复日志', snapshot: '快照', catchUp: '补齐日志', contact: '节点开始跟随 Leader' },
+    earlier: { request: '更早的一次请求', election: '更早的一次选举', repair: '更早的一次修复', message: '更早的一条消息' },
+    earlierAt: (subject, time) => `${subject}（${time}），不是刚发生的事`,
     later: (duration) => `${duration} 后`,
     key: { fsync: '已落盘', commit: '已提交', lost: '丢失', path: '决定结果的路径' },
     down: '宕机',

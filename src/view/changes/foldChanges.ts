@@ -34,6 +34,7 @@ import { withSentVote } from './arrivedVotes.ts';
 import { withChanges } from './changeList.ts';
 import { compareCluster } from './clusterChanges.ts';
 import { beginCommandCall, endCommandCall, waitingRequests, withTimeoutCause } from './commandChanges.ts';
+import { followMessages, messageOutcomes } from './followMessages.ts';
 import { addChange, type Instant } from './instant.ts';
 import { noteMissedHeartbeats } from './missedHeartbeats.ts';
 import { failedCampaigns, followCampaigns, stageCampaigns } from './stagedCampaigns.ts';
@@ -91,6 +92,7 @@ export function afterRow(fold: Fold, row: Row, context: FoldContext): void {
   const call = row.kind === ROW_KIND.end || row.kind === ROW_KIND.receive ? fold.calls.get(row.ref) : undefined;
   let isMarked = false;
   if (followCampaigns(fold, row) || state.cluster.transfer !== undefined) state.instant = row.time;
+  followMessages(fold, row, context);
   switch (row.kind) {
     case ROW_KIND.action: {
       const action = context.actions.get(row.ref);
@@ -209,6 +211,7 @@ function listChanges(fold: Fold, time: number, context: FoldContext): void {
   }
   const changes = [
     ...first,
+    ...messageOutcomes(instant),
     ...state.found.map((change) => withLeaderTerm(instant, withTimeoutCause(instant, change))),
     ...failedCampaigns(instant),
     ...endTransfer(instant),

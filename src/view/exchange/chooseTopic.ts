@@ -1,8 +1,12 @@
 /** Chooses what an exchange is about: the latest request, election or repair at a time. */
+import type { ClusterActivity } from '../explain/explanation.ts';
+import type { Change } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
+import type { MessageOutcome } from '../frame/messageOutcome.ts';
 import { type RequestOperation, requestOperationOf } from '../frame/operations.ts';
 import type { SequenceEvent } from '../sequence/events.ts';
 import { findEventAt } from '../sequence/findEvents.ts';
+import { kindCode } from '../sequence/kindCodes.ts';
 import { positionOfId } from '../sequence/levelOfDetail.ts';
 import { firstIdAfter, sequenceEventAt } from '../sequence/readEvents.ts';
 import { kindIndexOf, type SequenceIndex } from '../sequence/sequenceIndex.ts';
@@ -13,6 +17,19 @@ export interface ExchangeSource {
   readonly index: SequenceIndex;
   readonly frame: Frame;
   readonly live: number;
+  readonly headline: HeadlineSubject;
+  /** The headline speaks of the step at this time. */
+  readonly stepAt?: number | undefined;
+}
+
+export interface HeadlineSubject {
+  readonly activity: ClusterActivity | undefined;
+  /** Either line states this outcome. */
+  readonly outcome: MessageOutcome | undefined;
+  /** The large line follows this change. It states a condition instead if the change is over. */
+  readonly change: Change | undefined;
+  /** The user last acted at this time. */
+  readonly actionAt: number;
 }
 
 export interface ExchangeTopic {
@@ -21,6 +38,9 @@ export interface ExchangeTopic {
   /** The role changes before an election: the candidacies of a split vote, or the old leader's stepping down. */
   readonly prelude: readonly SequenceEvent[];
   readonly request?: RequestOperation | undefined;
+  /** The user has dropped, delayed or repeated these messages. A lost one is followed by the event that made up for it. */
+  readonly messages?: readonly SequenceEvent[];
+  readonly outcome?: MessageOutcome;
 }
 
 /** Subjects belong to one election or repair while they are at most this many steps apart, such as a message or an fsync. */
@@ -33,14 +53,31 @@ export function isRole(event: SequenceEvent, role: string): event is Extract<Seq
   return event.type === 'role' && event.role === role;
 }
 
+export function topicAt(source: ExchangeSource, time: number): ExchangeTopic | undefined {
+  const endId = firstIdAfter(source.index, time);
+  return topicOf(source, lastBefore(source.index.subjects.ids, endId), endId);
+}
+
+/** The latest election or repair, whatever requests have followed it. */
+export function clusterTopicAt(source: ExchangeSource, time: number): ExchangeTopic | undefined {
+  const { subjects, columns } = source.index;
+  const endId = firstIdAfter(source.index, time);
+  const subject = subjects.ids.findLast((id) => id < endId && columns.kind[id] !== kindCode('client'));
+  return topicOf(source, subject ?? -1, endId);
+}
+
+/** The latest campaign, even if it cannot be won. */
+export function campaignTopicAt(source: ExchangeSource, time: number): ExchangeTopic | undefined {
+  const campaign = lastBefore(source.index.subjects.campaigns, firstIdAfter(source.index, time));
+  return campaign < 0 ? undefined : topicAround(source, campaign);
+}
+
 /**
  * A member without a majority campaigns again and again. A campaign that is not won therefore does not replace what has happened
  * since the latest fault.
  */
-export function topicAt(source: ExchangeSource, time: number): ExchangeTopic | undefined {
+function topicOf(source: ExchangeSource, subject: number, endId: number): ExchangeTopic | undefined {
   const { index } = source;
-  const endId = firstIdAfter(index, time);
-  const subject = lastBefore(index.subjects.ids, endId);
   const campaign = lastBefore(index.subjects.campaigns, endId);
   if (campaign > subject) {
     const election = topicAround(source, campaign);
@@ -60,7 +97,8 @@ export function lastBefore(ids: readonly number[], id: number): number {
   return ids[positionOfId(ids, id) - 1] ?? -1;
 }
 
-function topicOfCall(source: ExchangeSource, call: number, subject: number): ExchangeTopic {
+/** @param subject the id of the call's latest event that is shown */
+export function topicOfCall(source: ExchangeSource, call: number, subject: number): ExchangeTopic {
   const { index, frame, live } = source;
   const ids = (index.subjects.idsOfCall.get(call) ?? []).filter((id) => id < firstIdAfter(index, live));
   const end = Math.max(MAX_CALL_EVENTS, ids.indexOf(subject) + 1);

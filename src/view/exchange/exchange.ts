@@ -2,13 +2,24 @@
  * Builds an exchange, which is what the plain sequence diagram shows: the events of one request, election or repair, without the
  * idle time between them and without the messages that changed nothing.
  */
+import type { MessageOutcome } from '../frame/messageOutcome.ts';
 import { PAUSE, type SequenceEvent, type TimeRange } from '../sequence/events.ts';
 import { kindCode } from '../sequence/kindCodes.ts';
 import { firstIdAfter, firstIdFrom, sequenceEventAt } from '../sequence/readEvents.ts';
 import { FATE, kindIndexOf, type SequenceIndex } from '../sequence/sequenceIndex.ts';
 import { causeOf, chainOf } from './causes.ts';
-import { type ExchangeSource, type ExchangeTopic, isAboutCall, isCampaign, isRole, lastBefore, topicAt } from './chooseTopic.ts';
+import {
+  clusterTopicAt,
+  type ExchangeSource,
+  type ExchangeTopic,
+  isAboutCall,
+  isCampaign,
+  isRole,
+  lastBefore,
+  topicAt,
+} from './chooseTopic.ts';
 import { type ExchangeFacts, factsOf } from './exchangeFacts.ts';
+import { isBeforeHeadline, statedTopic } from './statedTopic.ts';
 
 export interface SequenceExchange extends ExchangeFacts {
   /** The stretches of time that are shown, in order. There is at least one. */
@@ -19,6 +30,10 @@ export interface SequenceExchange extends ExchangeFacts {
   readonly path: ReadonlySet<number>;
   /** A message is still in flight, or has only just arrived. */
   readonly isUnfolding: boolean;
+  /** The outcome of the messages that the headline speaks of. */
+  readonly outcome: MessageOutcome | undefined;
+  /** Set if the headline speaks of something later. It says what the exchange is about. */
+  readonly earlier?: 'request' | 'election' | 'repair' | 'message';
 }
 
 /** This limit keeps the work of a paint small, whatever the load. */
@@ -28,20 +43,39 @@ const STEPS_TO_ACKNOWLEDGE = 1.5;
 const MAX_SLOWDOWN = 3;
 
 /**
- * The latest exchange at `time`; undefined before the first. A selected event is always shown: in that exchange, in the one of its
- * own time, or alone with its causes.
+ * The exchange that the headline speaks of, or else the latest at `time`; undefined before the first. A selected event is always
+ * shown: in that exchange, in the one of its own time, or alone with its causes.
  */
 export function exchangeAt(source: ExchangeSource, time: number, selected?: SequenceEvent): SequenceExchange | undefined {
-  const at = (moment: number) => {
-    const topic = topicAt(source, moment);
-    return topic && buildExchange(source, topic, selected);
-  };
-  if (selected === undefined) return at(time);
+  const current = currentExchange(source, time, selected);
+  if (selected === undefined || current?.events.some(({ id }) => id === selected.id)) return current;
   for (const moment of [time, selected.at, endOf(source.index, selected.id)]) {
-    const exchange = at(Math.min(moment, source.live));
+    const topic = topicAt(source, Math.min(moment, source.live));
+    const exchange = topic && buildExchange(source, topic, selected);
     if (exchange?.events.some(({ id }) => id === selected.id)) return exchange;
   }
   return { ...buildExchange(source, { events: [selected], prelude: [] }, selected), repair: undefined };
+}
+
+/** A headline that states no topic is rather about an election or a repair than a request. A step may have gone on to either. */
+function currentExchange(source: ExchangeSource, time: number, selected: SequenceEvent | undefined): SequenceExchange | undefined {
+  let earlier: SequenceExchange | undefined;
+  for (const choose of source.stepAt === undefined ? [statedTopic, clusterTopicAt, topicAt] : [statedTopic, topicAt]) {
+    const topic = choose(source, time);
+    if (topic === undefined) continue;
+    const exchange = buildExchange(source, topic, selected);
+    // A request that waits is still the headline's, however long ago its last message was sent.
+    const isStated = choose === statedTopic && source.stepAt === undefined;
+    if (isStated || !isBeforeHeadline(source, topic, exchange.parts.at(-1)?.to ?? 0)) return exchange;
+    earlier = { ...exchange, earlier: subjectOf(topic, exchange) };
+  }
+  return earlier;
+}
+
+function subjectOf(topic: ExchangeTopic, { repair }: SequenceExchange): NonNullable<SequenceExchange['earlier']> {
+  if (topic.events.length === 0) return 'message';
+  if (isAboutCall(topic)) return 'request';
+  return repair === undefined ? 'election' : 'repair';
 }
 
 function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: SequenceEvent | undefined): SequenceExchange {
@@ -50,22 +84,29 @@ function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: S
   // The members that follow a winner decide nothing.
   const outcomes = topic.events.filter((event) => win === undefined || !isRole(event, 'follower'));
   const goals = [...topic.prelude, ...outcomes].filter((event) => !isCampaign(event));
-  const path = goals.flatMap((goal) => chainOf(index, goal));
+  const { messages = [], outcome } = topic;
+  // A message stands for itself, without the campaign or the request that it came from.
+  const besides = messages.flatMap((each) => (each.type === 'message' ? each : chainOf(index, each)));
+  const path = topic.events.length === 0 ? besides : goals.flatMap((goal) => chainOf(index, goal));
+  const flights = messages.flatMap((each) => flightEndsOf(source, each));
   const shownWhole = [...topic.prelude, ...outcomes.filter((event) => win === undefined || !isCampaign(event))];
   const windows = mergeRanges([
-    ...[...topic.events, ...path].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
+    ...flights,
+    ...[...topic.events, ...path, ...besides].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
     ...shownWhole.map((event) => ({ from: event.at, to: aftermathEndOf(source, topic, event) })),
   ]);
-  const kept = new Set([...topic.events, ...path, ...(selected === undefined ? [] : [selected])].map(({ id }) => id));
+  const kept = new Set([...topic.events, ...path, ...besides, ...(selected === undefined ? [] : [selected])].map(({ id }) => id));
   const faults = precedingFaults(source, topic, windows[0]?.from ?? 0).map(({ at }) => ({ from: at, to: at }));
   const contents = [...faults, ...windows].map((range) => ({ range, shown: eventsIn(source, range, kept) }));
   const events = contents.flatMap(({ shown }) => shown);
-  const parts = mergeRanges(contents.flatMap(({ range, shown }) => (shown.length === 0 ? [] : extentOf(index, shown, range))));
+  const extents = contents.flatMap(({ range, shown }) => (shown.length === 0 ? [] : extentOf(index, shown, range)));
+  const parts = mergeRanges([...extents, ...flights]);
   return {
     parts,
     events,
     path: new Set(path.map(({ id }) => id)),
     isUnfolding: live < (parts.at(-1)?.to ?? 0) + source.frame.timing.slowestStep / 4,
+    outcome,
     ...factsOf(source, topic, events, parts),
   };
 }
@@ -73,6 +114,15 @@ function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: S
 /** A message that a fault has held or delayed counts only with its sending, so that its wait becomes a pause. */
 function endOf({ columns }: SequenceIndex, id: number): number {
   return (columns.effect[id] === 0 ? columns.end[id] : columns.at[id]) ?? 0;
+}
+
+/** Both ends of a message's flight take about half a latency each, and the wait between them becomes a pause. */
+function flightEndsOf({ frame, live }: ExchangeSource, event: SequenceEvent): readonly TimeRange[] {
+  if (event.type !== 'message') return [];
+  const end = event.loss?.at ?? event.arrivesAt;
+  const half = Math.ceil(frame.environment.latency / 2);
+  const start = { from: event.at, to: Math.min(end, event.at + half) };
+  return end > live ? [start] : [start, { from: Math.max(event.at, end - half - 1), to: end }];
 }
 
 /** The part of a range that its events use. */

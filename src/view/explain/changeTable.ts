@@ -27,8 +27,9 @@ interface ChangeTraits {
 
 /**
  * An action has the row `command` if it makes a request, `network` if it leaves a shape that needs words, and otherwise `action`.
+ * The outcome of a message has the row `ruleOutcome` if its fault stays in effect.
  */
-const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', ChangeTraits>> = {
+const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network' | 'ruleOutcome', ChangeTraits>> = {
   committedLoss: { rank: 'lostData', isWithheld: true, isLasting: true },
   writeLost: { rank: 'lostData', isWithheld: true, isLasting: true },
   writeDiscarded: { rank: 'lostData', isWithheld: true, isLasting: true },
@@ -73,16 +74,19 @@ const CHANGE_TABLE: Readonly<Record<Change['type'] | 'command' | 'network', Chan
   caughtUp: { rank: 'member', isWithheld: false },
   replaces: { rank: 'member', isWithheld: false },
   dropped: { rank: 'member', isWithheld: false },
+  messageOutcome: { rank: 'member', isWithheld: true },
   action: { rank: 'fault', isWithheld: false },
   campaigned: { rank: 'none', isWithheld: false },
   campaignFailed: { rank: 'none', isWithheld: false },
   splitVote: { rank: 'none', isWithheld: false },
   oldLog: { rank: 'none', isWithheld: false },
   watchSkipped: { rank: 'none', isWithheld: true },
+  ruleOutcome: { rank: 'none', isWithheld: true },
   storedOn: { rank: 'none', isWithheld: true },
 };
 
 export function traitsOf(change: Change): ChangeTraits {
+  if (change.type === 'messageOutcome' && change.isRule) return CHANGE_TABLE.ruleOutcome;
   if (change.type !== 'action') return CHANGE_TABLE[change.type];
   if (change.call !== undefined) return CHANGE_TABLE.command;
   return change.network?.shape ? CHANGE_TABLE.network : CHANGE_TABLE.action;

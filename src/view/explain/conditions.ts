@@ -6,6 +6,7 @@ import { memberName } from '../../base/index.ts';
 import { watchObstacleOf } from '../changes/watchChanges.ts';
 import { waitForFirstEntry } from '../facts/requestProgress.ts';
 import { alarmAt } from '../frame/alarms.ts';
+import type { CommandResult } from '../frame/commandResult.ts';
 import type { Frame } from '../frame/frame.ts';
 import { isStale } from '../results/index.ts';
 import { explainElection } from './election.ts';
@@ -38,10 +39,15 @@ export function mainCondition(situation: Situation, exampleCalls = 0): Finding {
 
 /** Returns a cluster problem to show instead of a successful command's details, which could suggest that all is well. */
 export function otherCondition(situation: Situation, stated: ClusterActivity | undefined): Rationale | undefined {
-  if (stated?.type !== 'result' || stated.result.type === 'failed' || isStale(stated.result)) return undefined;
+  if (stated?.type !== 'result' || !isPlainSuccess(stated.result)) return undefined;
   const { frame } = situation;
   const condition = (explainShortage(frame) ?? explainAlarm(situation) ?? explainLateWatches(frame)[0])?.activity;
   return condition && { type: 'condition', condition };
+}
+
+/** The details of any other result must keep the small line. */
+export function isPlainSuccess(result: CommandResult): boolean {
+  return result.type !== 'failed' && !isStale(result);
 }
 
 export function explainShortage({ clusterFacts: { shortage }, config, quorum }: Frame): Finding | undefined {

@@ -73,6 +73,7 @@ const EXPLAINERS: { readonly [Type in FactChange['type']]: Explainer<FactChange 
   threw: withoutReason,
   dropped: withoutReason,
   watchSkipped: withoutReason,
+  messageOutcome: withoutReason,
   storedOn: withoutReason,
   campaigned: withoutReason,
   campaignFailed: withoutReason,

@@ -2,6 +2,7 @@
 import { linkTable, ordinalsUpTo, type StoreNote } from '../../sim/index.ts';
 import type { RequestState } from '../frame/callPhase.ts';
 import type { ActionChange, Change, ChangeData, ClusterFacts, LeaseTimer, WriteEntry } from '../frame/changeTypes.ts';
+import type { FollowedMessage, RuleSample } from './followedMessages.ts';
 
 export interface ChangeState {
   list: readonly Change[];
@@ -33,6 +34,9 @@ export interface ChangeState {
   /** The user has staged a campaign of the members with these ordinals, and it has no outcome yet. */
   readonly staged: Map<number, 'pending' | 'begun'>;
   alarm: StoreNote['alarm'];
+  followed: readonly FollowedMessage[];
+  /** The keys are the groups of the faults that stay in effect. */
+  samples: Readonly<Partial<Record<string, RuleSample>>>;
 }
 
 export interface Replica {
@@ -127,6 +131,8 @@ export function createChangeState(members: number): ChangeState {
     leases: new Map(),
     staged: new Map(),
     alarm: undefined,
+    followed: [],
+    samples: {},
   };
 }
 

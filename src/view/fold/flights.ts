@@ -64,7 +64,7 @@ export function flightOf(row: Row): Flight {
   const code = SendRow.code(row);
   return {
     id: row.ref,
-    kind: KINDS[code] ?? 'other',
+    kind: flightKindOf(code),
     from: row.a,
     to: row.b,
     term: row.term,
@@ -75,6 +75,11 @@ export function flightOf(row: Row): Flight {
     lostAt: SendRow.isLost(row) ? row.time + Math.floor(travel / 2) : undefined, // halfway, where the cut is drawn
     carriesRead: code === MESSAGE_CODE.heartbeatRead || code === MESSAGE_CODE.heartbeatAckRead,
   };
+}
+
+/** @param code one of `MESSAGE_CODE` */
+export function flightKindOf(code: number): FlightKind {
+  return KINDS[code] ?? 'other';
 }
 
 /** Removes the messages that are no longer visible at `time`, and records the responses that reached a leader. */

@@ -9,6 +9,7 @@ import type { ActionDescription } from './faultTypes.ts';
 import type { LockContender } from './lockContenders.ts';
 import type { CommittedLoss, NewCluster, SafetyBreach } from './logTypes.ts';
 import type { MembershipRequest } from './memberRequests.ts';
+import type { MessageOutcome } from './messageOutcome.ts';
 import type { VoteRejection } from './missingVotes.ts';
 import type { NetworkEffect } from './networkTypes.ts';
 import type { VoterCount } from './quorum.ts';
@@ -145,6 +146,7 @@ export type StatedChange =
   | ({ readonly type: 'missedHeartbeats'; readonly leader: string } & OfMembers)
   /** Messages of one type ('' for a peer call) to `members` were dropped. `others` counts the other messages dropped with them. */
   | ({ readonly type: 'dropped'; readonly message: string; readonly from: string; readonly others: number } & OfMembers)
+  | MessageOutcome
   /**
    * These members are cut off. `lost` is 'to' if their messages to the leader are lost, and 'from' if only the leader's messages to
    * them are lost. It is 'majority' if there is no working leader and they reach no majority, or 'replies' if a majority still

@@ -21,11 +21,12 @@ import type { ActionDescription, ActiveFaults, PartitionOrigin } from './faultTy
 import type { FlightCourse } from './flightProgress.ts';
 import type { LockSession } from './lockContenders.ts';
 import type { CommittedLoss, EntryText, NewCluster } from './logTypes.ts';
+import type { FlightKind } from './messageTypes.ts';
 import type { LostVote, Refusal } from './missingVotes.ts';
 import type { PhaseTable, TrackedOperation } from './operations.ts';
 import type { Environment, RaftTiming } from './timing.ts';
 
-export type { CallFrame, ConfigFrame, Environment, RaftTiming };
+export type { CallFrame, ConfigFrame, Environment, FlightKind, RaftTiming };
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -148,27 +149,6 @@ export interface MemberFrame {
   /** Present if its data is that of a cluster which another has replaced: the texts for its own log. */
   readonly former?: Pick<Frame, 'texts'> | undefined;
 }
-
-/** Message kinds as drawn. */
-export type FlightKind =
-  | 'append' // with entries
-  | 'commit' // append without entries
-  | 'ack' // append accepted
-  | 'reject' // append rejected
-  | 'heartbeat'
-  | 'heartbeatAck'
-  | 'preVote'
-  | 'vote'
-  | 'preVoteGranted'
-  | 'preVoteRefused'
-  | 'voteGranted'
-  | 'voteRefused'
-  | 'snapshot'
-  | 'timeoutNow'
-  | 'forward' // a proposal forwarded to the leader
-  | 'readIndex'
-  | 'readIndexAnswer'
-  | 'other';
 
 /** A message between members that is in flight at the playhead, or was just lost. */
 export interface Flight {

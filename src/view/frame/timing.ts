@@ -25,3 +25,8 @@ export function maxHarmlessDelay({ frame }: { readonly frame: { readonly timing:
 export function lateAfter({ heartbeat, slowestStep }: RaftTiming): number {
   return Math.max(2 * heartbeat, 8 * slowestStep);
 }
+
+/** A member or watch that misses a write is noticed only when it is late, and that still belongs to the write. */
+export function areTogether(timing: RaftTiming, one: number, other: number): boolean {
+  return Math.abs(other - one) <= lateAfter(timing) + timing.heartbeat;
+}

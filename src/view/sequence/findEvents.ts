@@ -4,7 +4,7 @@ import { recordedRow } from '../fold/rowStore.ts';
 import type { LanePoint } from './causalCone.ts';
 import type { SequenceEvent } from './events.ts';
 import { firstIdAfter, firstIdFrom, sequenceEventAt } from './readEvents.ts';
-import { kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
+import { idOfFlight, kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
 
 /** The first event of an instant that matches. */
 export function findEventAt(
@@ -43,9 +43,12 @@ export function findEventOfRef(index: SequenceIndex, ref: EventRef): SequenceEve
   if (action?.type === 'call') return findRequest(index, action.call);
   const flight = /^(?:receive|loss):(\d+)$/.exec(ref.id)?.[1];
   if (flight === undefined) return findEventAt(index, ref.at, ({ row }) => eventRefOfRow(row)?.id === ref.id);
-  const [id] = [...index.members.values()].flatMap(
-    ({ sent, lastFlight }) => sent[sent.length - 1 - (lastFlight - Number(flight))] ?? [],
-  );
+  return findMessage(index, Number(flight));
+}
+
+/** @param flight `Flight.id` */
+export function findMessage(index: SequenceIndex, flight: number): SequenceEvent | undefined {
+  const [id] = [...index.members.keys()].flatMap((sender) => idOfFlight(index, sender, flight) ?? []);
   return id === undefined ? undefined : sequenceEventAt(index, id);
 }
 

@@ -1,5 +1,5 @@
 /** Finds the next or previous step in a run's event log, with its members' decisions and the subject of its words. */
-import { type CausalEvent, type EventKind, type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
+import { type EventKind, type EventLog, SECOND, type SimTime } from '../../sim/index.ts';
 import { brokenUse } from '../rules/brokenUse.ts';
 import type { Decision } from '../rules/decision.ts';
 import { decisionOf, lastOfEachRule } from '../rules/decisionOf.ts';
@@ -16,7 +16,16 @@ const MAX_STEP_LENGTH = 10 * SECOND;
 const SCAN_LENGTH = SECOND;
 
 /** In the order in which they become a step's subject; `decision` stands for any event with one. */
-const SUBJECT_ORDER: readonly (EventKind | 'decision')[] = ['stop', 'boot', 'decision', 'action', 'end', 'failure', 'delivery'];
+const SUBJECT_ORDER: readonly (EventKind | 'decision')[] = [
+  'stop',
+  'boot',
+  'decision',
+  'action',
+  'end',
+  'failure',
+  'delivery',
+  'receive',
+];
 
 export type StepContents = readonly [at: SimTime, items: readonly StepItem[]];
 
@@ -56,11 +65,12 @@ export function stepOf(log: EventLog, [at, items]: StepContents, isWanted: (item
   const subject = subjectOf(log, items.filter(isWanted));
   const decided = byInstructiveness(items);
   const inOrder = subject.type === 'decision' ? [...subject.alike, ...decided] : decided;
+  const ignoring = items.flatMap(({ event, ignored }) => (ignored && decisionOf(event, log)) ?? []);
   return {
     at,
     subject,
     decided,
-    decisions: withFsyncs(log, inOrder, Math.max(at - SCAN_LENGTH, before?.[0] ?? 0), at),
+    decisions: withFsyncs(log, [...inOrder, ...ignoring], Math.max(at - SCAN_LENGTH, before?.[0] ?? 0), at),
     previous: before && { at: before[0], subject: subjectOf(log, before[1]) },
   };
 }
@@ -113,13 +123,13 @@ function subjectOf(log: EventLog, items: readonly StepItem[]): StepSubject {
   const rank = ({ event, decision }: StepItem) => SUBJECT_ORDER.indexOf(decision === undefined ? event.kind : 'decision');
   const main = items.reduce((best, item) => (rank(item) < rank(best) ? item : best));
   const [first, ...others] = byInstructiveness(items);
-  if (first === undefined || main.decision === undefined) return eventSubject(log, main.event);
+  if (first === undefined || main.decision === undefined) return eventSubject(log, main);
   const key = keyOf(first);
   const alike = others.filter((other) => other.member !== first.member && keyOf(other) === key);
   return { type: 'decision', alike: [first, ...firstOfEachMember(alike)] };
 }
 
-function eventSubject(log: EventLog, event: CausalEvent): StepSubject {
+function eventSubject(log: EventLog, { event, ignored }: StepItem): StepSubject {
   const { id, at } = event;
   // The response says what a stream message contains.
   const described = (event.kind === 'delivery' && causeOf(log, event)) || event;
@@ -132,5 +142,6 @@ function eventSubject(log: EventLog, event: CausalEvent): StepSubject {
     reason,
     client: 'client' in caller ? caller.client : 0,
     ...(isResult && { call: event.call }),
+    ...(ignored && { ignored }),
   };
 }

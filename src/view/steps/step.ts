@@ -1,5 +1,6 @@
 /** Defines a step of Next step and Previous step. */
 import type { EventRef, SimTime } from '../../sim/index.ts';
+import type { MessageOutcome } from '../frame/messageOutcome.ts';
 import type { PhaseVisit } from '../phases/visitPhase.ts';
 import type { Decision } from '../rules/decision.ts';
 import type { EventReason } from '../why/reasons.ts';
@@ -36,4 +37,6 @@ export type StepSubject =
       readonly reason: EventReason;
       readonly client: number;
       readonly call?: number;
+      /** The event is the receipt of a delayed or repeated message that changed nothing. */
+      readonly ignored?: MessageOutcome;
     };

@@ -11,9 +11,11 @@ import {
   SECOND,
   type SimTime,
 } from '../../sim/index.ts';
+import type { MessageOutcome } from '../frame/messageOutcome.ts';
 import type { Decision } from '../rules/decision.ts';
 import { decisionOf } from '../rules/decisionOf.ts';
 import { ruleUseIn } from '../rules/uses.ts';
+import { createIgnoredReceiptReader } from './ignoredReceipts.ts';
 import type { StepDecision } from './step.ts';
 import { notableUse, routineUse } from './stepUse.ts';
 
@@ -23,6 +25,8 @@ export interface StepItem {
   readonly decision: StepDecision | undefined;
   /** The event is shown only because it sends or receives the heartbeats of an idle cluster. */
   readonly isIdle: boolean;
+  /** The event is the receipt of a delayed or repeated message that changed nothing. */
+  readonly ignored?: MessageOutcome;
 }
 
 /** Copies of a broadcast that arrive further apart than this are separate steps. No step is later after its events. */
@@ -63,6 +67,7 @@ function createItemReader(log: EventLog): (event: CausalEvent) => StepItem | und
   const isFirstIgnored = createIgnoredRequestFilter();
   const isUnusualFsync = createFsyncFilter();
   const isRepeatedSend = createResendFilter();
+  const ignoredReceiptOf = createIgnoredReceiptReader(log);
   let lastActivity = Number.NEGATIVE_INFINITY;
   return (event) => {
     const decision = event.kind === 'boot' ? undefined : decisionOf(event, log);
@@ -72,7 +77,10 @@ function createItemReader(log: EventLog): (event: CausalEvent) => StepItem | und
     if (isActivity) lastActivity = event.at;
     // Each filter must see every event.
     const isNews = [isActivity, isFirstIgnored(event, decision), isUnusualFsync(event)].includes(true);
-    if (!isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME) && !isNews) return undefined;
+    const isHeartbeat = isIdleHeartbeat(event, event.at - lastActivity >= QUIET_TIME);
+    const ignored = ignoredReceiptOf(event);
+    if (ignored !== undefined && notable === undefined) return { event, decision: undefined, isIdle: false, ignored };
+    if (!isHeartbeat && !isNews) return undefined;
     if (isActivity && notable === undefined) return { event, decision: undefined, isIdle: false };
     const use = notable ?? (decision && routineUse(decision));
     const from = event.kind === 'receive' ? event.from : 0;

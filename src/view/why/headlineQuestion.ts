@@ -109,6 +109,7 @@ const ACTIVITY_QUESTIONS: QuestionTable<ClusterActivity> = {
   fault: 'none',
   network: 'none',
   dropped: 'none',
+  messageOutcome: 'none',
   disk: 'none',
   breach: 'none',
 };

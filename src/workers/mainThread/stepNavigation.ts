@@ -84,9 +84,11 @@ async function advanceToNext({ trace, query, canAdvance, releaseAndAdvance }: St
     if (step !== undefined && step.at < live) return show(trace, step, step.at === live - 1 ? live : step.at);
     if (live >= limit || !canAdvance() || publisher.state().stoppedAt !== stoppedAt) return;
     after = live - 1;
-    // A message of an older term may be ignored, which is a step without a row.
+    // A message that is old, delayed or repeated may be ignored, which is a step without a row.
     const { flights, members } = trace.frameBuilder.frame;
-    const outdated = flights.filter(({ to, term, lostAt }) => lostAt === undefined && term < (members[to - 1]?.term ?? 0));
+    const outdated = flights.filter(
+      ({ to, term, lostAt, fault }) => lostAt === undefined && (fault !== undefined || term < (members[to - 1]?.term ?? 0)),
+    );
     const candidate = Math.min(
       step?.at ?? limit,
       ...[...arrivals, ...outdated.map(({ arrivesAt }) => arrivesAt)].filter((at) => at >= live),

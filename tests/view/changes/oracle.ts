@@ -105,6 +105,24 @@ export const CHANGE_CHECKS: FieldChecks<Change, 'id' | 'at' | 'history'> = {
       others: change.others === 0,
     };
   },
+  messageOutcome({ messages, senders, receivers }, { time, run }) {
+    const isChecked = unchecked('../messageOutcomes.test.ts compares these with the decisions in the event log.');
+    const isNamed = (name: string) => run.kernel.members.some(({ ordinal }) => `n${ordinal}` === name);
+    return {
+      messages: messages.length > 0 && messages.every(({ settledAt }) => settledAt <= time),
+      senders: senders.every(isNamed),
+      receivers: receivers.every(isNamed),
+      ...{
+        fault: isChecked,
+        outcome: isChecked,
+        kind: isChecked,
+        terms: isChecked,
+        isSeveral: isChecked,
+        isMixed: isChecked,
+        isRule: isChecked,
+      },
+    };
+  },
   transfer: ({ to }, { before, after }) => ({
     to: [...before.members, ...after.members].some(({ transferee }) => transferee === memberIn(after, to)?.id),
   }),

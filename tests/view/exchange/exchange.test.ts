@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   exchangeAt,
+  headlineSubjectOf,
   type SequenceEvent,
   type SequenceExchange,
   sequenceEventAt,
@@ -17,7 +18,11 @@ import { openCluster } from '../../ui/regions/headline/typedCluster.ts';
 import { sharedRun } from '../changes/sharedRuns.ts';
 
 function exchangeOf(run: Run, selected?: SequenceEvent, live = run.live()): SequenceExchange {
-  const exchange = exchangeAt({ index: sequenceOf(run.recording()), frame: run.frame(), live }, run.playhead(), selected);
+  const exchange = exchangeAt(
+    { index: sequenceOf(run.recording()), frame: run.frame(), headline: headlineSubjectOf(run.frame()), live },
+    run.playhead(),
+    selected,
+  );
   if (exchange === undefined) throw new Error('no exchange');
   return exchange;
 }

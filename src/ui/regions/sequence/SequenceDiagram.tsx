@@ -67,6 +67,7 @@ export function SequenceDiagram() {
         <canvas ref={canvas} className={styles.canvas} />
       </div>
       {hasDetails && <DetailTools controller={controller} />}
+      {exchange?.earlier !== undefined && <p className="visually-hidden">{texts.plain.earlier[exchange.earlier]}</p>}
       {exchange !== undefined && <DecidingPath exchange={exchange} />}
       <div className={hasCaption && (hasDetails || caption !== '') ? styles.caption : 'visually-hidden'}>
         <p ref={announceCaption} data-caption>

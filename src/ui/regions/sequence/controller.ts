@@ -8,6 +8,7 @@ import {
   exchangeAt,
   firstIdAfter,
   firstIdFrom,
+  headlineSubjectOf,
   type SequenceEvent,
   type SequenceExchange,
   type SequenceIndex,
@@ -15,6 +16,7 @@ import {
   sequenceOf,
   type TimeRange,
 } from '../../../view/index.ts';
+import { currentStep } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { disclosedTimeline } from '../../core/disclosureContext.tsx';
 import { createLatestCache } from '../../core/rendering/latestCache.ts';
@@ -120,9 +122,15 @@ export function createController({ arrangement, runs, selection, sequence, sched
     if (sequence.getState().hasDetails) return undefined;
     const playhead = run().playhead();
     const pinnedId = pinnedAt === run().journal().length ? selectedId : undefined;
-    return followedExchange([index, firstIdAfter(index, live), firstIdAfter(index, playhead), pinnedId], () => {
+    // The headline is derived from the same frame, so its results are cached.
+    const published = run().discreteFrame();
+    const isWithheld = !arrangement.getState().disclosure.outcomes;
+    const stepAt = currentStep(run().state(), playhead)?.at;
+    const stated = [published.changeList, isWithheld, stepAt];
+    return followedExchange([index, firstIdAfter(index, live), firstIdAfter(index, playhead), pinnedId, ...stated], () => {
       const selected = pinnedId === undefined ? undefined : sequenceEventAt(index, pinnedId, live);
-      const exchange = exchangeAt({ index, frame: run().frame(), live }, playhead, selected);
+      const headline = headlineSubjectOf(published, isWithheld);
+      const exchange = exchangeAt({ index, frame: run().frame(), live, headline, stepAt }, playhead, selected);
       return distinctExchange([index, signatureOf(exchange)], () => exchange);
     });
   }
@@ -257,7 +265,7 @@ export function createController({ arrangement, runs, selection, sequence, sched
 /** Two exchanges with the same signature look the same. */
 function signatureOf(exchange: SequenceExchange | undefined): string {
   if (exchange === undefined) return '';
-  const { events, path, parts, phases, isUnfolding, results } = exchange;
+  const { events, path, parts, phases, isUnfolding, results, earlier, outcome } = exchange;
   const fates = events.map((event) => [event.id, 'loss' in event && event.loss?.at, 'arrivesAt' in event && event.arrivesAt]);
-  return JSON.stringify([fates, [...path], parts, phases, isUnfolding, results.size]);
+  return JSON.stringify([fates, [...path], parts, phases, isUnfolding, results.size, earlier, outcome]);
 }

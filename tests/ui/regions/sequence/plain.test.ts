@@ -11,7 +11,7 @@ import { layoutSequence } from '../../../../src/ui/regions/sequence/layoutSequen
 import { PRINT_PALETTE } from '../../../../src/ui/regions/sequence/paint.ts';
 import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { rangeOf } from '../../../../src/ui/regions/sequence/viewport.ts';
-import { exchangeAt, sequenceOf } from '../../../../src/view/index.ts';
+import { exchangeAt, headlineSubjectOf, sequenceOf } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { DIAGRAM_RUNS, typedRun } from '../diagramRuns.ts';
 
@@ -26,7 +26,7 @@ const SIZES = [
 function inputOf(run: Run, size = LAPTOP, messages: Messages = ENGLISH): DiagramInput {
   const index = sequenceOf(run.recording());
   const live = run.live();
-  const exchange = exchangeAt({ index, frame: run.frame(), live }, live);
+  const exchange = exchangeAt({ index, frame: run.frame(), headline: headlineSubjectOf(run.frame()), live }, live);
   if (exchange === undefined) throw new Error('no exchange');
   return {
     ...{ index, exchange, live, ...size },

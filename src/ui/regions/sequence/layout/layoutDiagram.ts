@@ -3,8 +3,9 @@
 import { detailOf } from '../../../../view/index.ts';
 import { distanceToSegment } from '../../stage/geometry/primitives.ts';
 import { layoutAxis } from './axis.ts';
+import { layoutFaults } from './faults.ts';
 import { layoutLanes, layoutTicks } from './lanes.ts';
-import { layoutFaults, layoutMarks } from './marks.ts';
+import { layoutMarks } from './marks.ts';
 import { isTransfer, layoutMessages } from './messages.ts';
 import type { Diagram, DiagramInput, DiagramPoint } from './primitives.ts';
 import { detailedGeometry } from './rows.ts';

@@ -1,19 +1,9 @@
-/** Lays out the events that happen on one lane, such as an fsync or a commit, and the faults. */
-import { faultBandsIn, firstIdAfter, type Lane, type LaneSegment, type SequenceEvent } from '../../../../view/index.ts';
+/** Lays out the events that happen on one lane, such as an fsync or a commit. */
+import type { Lane, LaneSegment, SequenceEvent } from '../../../../view/index.ts';
 import type { ArrowEvent } from './messages.ts';
 import { boxAround } from './occupancy.ts';
 import type { DiagramPoint, MarkShape } from './primitives.ts';
-import {
-  anchorsOnLane,
-  clampedX,
-  type Emphasis,
-  emphasisOf,
-  FADED,
-  type LabelAnchor,
-  type LayoutContext,
-  RANK,
-  sidesOf,
-} from './sheet.ts';
+import { type Emphasis, emphasisOf, FADED, type LabelAnchor, type LayoutContext, RANK, sidesOf } from './sheet.ts';
 
 export type LaneEvent = Exclude<SequenceEvent, ArrowEvent>;
 
@@ -153,58 +143,4 @@ function requestLabel(
 export function createSegmentLookup({ segments, range }: LayoutContext): (lane: Lane, time: number) => LaneSegment | undefined {
   const visible = segments.filter(({ from, to }) => from <= range.to && to >= range.from);
   return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time);
-}
-
-/** Further along its band, a label such as "crash n4" would suggest a later moment. */
-const MAX_FAULT_ANCHORS = 4;
-
-/** A lasting fault is a band over the lanes that it affects. Its start, and every other fault or repair, is a vertical line. */
-export function layoutFaults(context: LayoutContext, events: readonly LaneEvent[]): void {
-  const { index, range, plot, pitch, palette, layers, fontSize, scale } = context;
-  const anchorsAt = (x: number, ys: readonly number[]) =>
-    ys.flatMap((y): LabelAnchor[] => [
-      { x: x + 5, y, side: 'right' },
-      { x: x - 5, y, side: 'left' },
-    ]);
-  const gaps = [plot.y + 0.55 * fontSize, ...context.rows.slice(1).map(({ y }) => y - pitch / 2)];
-  const lastId = firstIdAfter(index, Math.min(range.to, context.live));
-  const bandIds = new Set<number>();
-  const drawn = new Set<string>();
-  for (const { id, from, to, members, description } of faultBandsIn(index, range)) {
-    if (from > context.live) continue;
-    const x = clampedX(context, from);
-    const width = Math.max(1, clampedX(context, Math.min(to, context.live)) - x);
-    const key = `${Math.round(x)} ${Math.round(width)} ${members}`;
-    if (id >= lastId || drawn.has(key)) continue;
-    drawn.add(key);
-    bandIds.add(id);
-    const ys = members.flatMap((member) => context.yOf(member) ?? []);
-    for (const y of ys)
-      layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.12 });
-    const end = to > context.live ? plot.x + plot.width : x + width;
-    const besideLanes = [-1, 1].flatMap((side) => ys.map((y) => y + side * 1.25 * fontSize));
-    const onLanes = ys.slice(0, 2).flatMap((y) => anchorsOnLane(context, y, x, end).slice(0, MAX_FAULT_ANCHORS));
-    const anchors = [...onLanes, ...anchorsAt(x, besideLanes)];
-    context.labelRequests.push({
-      texts: context.labels.action(description),
-      anchors,
-      colour: palette.fault,
-      font: 'bold',
-      rank: RANK.fault,
-      id,
-    });
-  }
-  for (const event of events) {
-    if (event.type !== 'fault') continue;
-    const x = context.xOf(event.at);
-    const colour = event.isHarmful ? palette.fault : palette.muted;
-    const from = { x, y: plot.y };
-    const to = { x, y: plot.y + plot.height };
-    const width = (emphasisOf(context, event) === 'selected' ? 3 : 1.25) * scale;
-    layers.bands.push({ type: 'line', from, to, width, colour, dash: event.isHarmful ? undefined : [5, 3] });
-    context.targets.push({ id: event.id, from, to });
-    if (bandIds.has(event.id)) continue;
-    const texts = context.labels.action(event.description);
-    context.labelRequests.push({ texts, anchors: anchorsAt(x, gaps), colour, font: 'bold', rank: RANK.fault, id: event.id });
-  }
 }

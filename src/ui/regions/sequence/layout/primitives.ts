@@ -1,6 +1,7 @@
 /** The input of the diagram's layout, and its output: drawing primitives in px, which the canvas and the exports both paint. */
 import type {
   ActionDescription,
+  ArrivalOutcome,
   CausalCone,
   ExchangePhase,
   FlightKind,
@@ -50,6 +51,8 @@ export interface PlainLabels {
   repair(repair: Repair): readonly string[];
   role(segment: LaneSegment): readonly string[];
   event(event: SequenceEvent, exchange: SequenceExchange): readonly string[];
+  arrival(outcome: ArrivalOutcome): readonly string[];
+  earlier(subject: NonNullable<SequenceExchange['earlier']>, time: number): readonly string[];
   later(duration: string): string;
   readonly noResponse: string;
   readonly removed: string;

@@ -32,16 +32,20 @@ export function isBusy(exchange: SequenceExchange): boolean {
   return clientsOf(exchange).includes(-WORKLOAD_CLIENT);
 }
 
+export function lineHeightOf({ fontSize }: DiagramInput): number {
+  return fontSize + 8;
+}
+
 export function plainGeometry(input: DiagramInput, exchange: SequenceExchange): PlainGeometry {
   const { width, fontSize, measure } = input;
-  // The phases have a line above the lanes, and the key has one below.
-  const lineHeight = fontSize + 8;
-  const available = input.height - 2 * lineHeight;
+  // The phases have a line above the lanes, and the key has one below. An earlier exchange says so in a line of its own.
+  const top = (exchange.earlier === undefined ? 1 : 2) * lineHeightOf(input);
+  const available = input.height - top - lineHeightOf(input);
   const clients = clientsOf(exchange);
   const clientRows = shareLastRow(clients, clients, clientCapacity(input, available));
-  const { rows, pitch, height } = stackRows(input, clientRows, { top: lineHeight, height: available, margin: 0.15 });
+  const { rows, pitch, height } = stackRows(input, clientRows, { top, height: available, margin: 0.15 });
   const left = Math.round(16 + Math.max(...rows.map(({ name }) => measure(name, 'bold'))));
-  const plot = { x: left, y: lineHeight, width: Math.max(1, width - left - 8), height };
+  const plot = { x: left, y: top, width: Math.max(1, width - left - 8), height };
 
   const parts = shownParts(exchange, input);
   const unit = width < NARROW ? 0.6 * fontSize : fontSize;

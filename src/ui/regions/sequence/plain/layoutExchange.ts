@@ -1,15 +1,15 @@
 /** Lays out the plain diagram, which shows one exchange like a figure in a textbook. */
 import { faultBandsIn, type SequenceExchange } from '../../../../view/index.ts';
+import { layoutFaults } from '../layout/faults.ts';
 import { roleLine } from '../layout/lanes.ts';
-import { layoutFaults } from '../layout/marks.ts';
 import { isTransfer } from '../layout/messages.ts';
 import { boxAround } from '../layout/occupancy.ts';
 import type { Diagram, DiagramInput } from '../layout/primitives.ts';
 import { anchorsOnLane, createLayoutContext, diagramOf, type LayoutContext, placeLabels, RANK } from '../layout/sheet.ts';
 import { layoutFooter } from './footer.ts';
 import { type PlainGeometry, plainGeometry } from './geometry.ts';
-import { layoutPhases, layoutTitle } from './phaseBands.ts';
-import { layoutPlainMarks } from './plainMarks.ts';
+import { layoutEarlierNote, layoutPhases, layoutTitle } from './phaseBands.ts';
+import { layoutArrivals, layoutPlainMarks } from './plainMarks.ts';
 import { layoutWaves } from './waves.ts';
 
 export function layoutExchange(input: DiagramInput, exchange: SequenceExchange): Diagram {
@@ -20,12 +20,14 @@ export function layoutExchange(input: DiagramInput, exchange: SequenceExchange):
   const live = Math.min(input.live, geometry.endTime);
   const context = createLayoutContext({ ...input, highlight, live }, geometry);
   const laneEvents = exchange.events.filter((event) => !isTransfer(event));
+  if (exchange.earlier !== undefined) layoutEarlierNote(context, exchange.earlier);
   layoutPhases(context, exchange.phases);
   if (exchange.repair !== undefined) layoutTitle(context, context.labels.plain.repair(exchange.repair));
   layoutPauses(context, geometry.pauses);
   layoutRoles(context, exchange);
   layoutFaults(context, laneEvents);
   layoutPlainMarks(context, exchange, laneEvents);
+  layoutArrivals(context, exchange);
   layoutWaves(context, exchange, exchange.events.filter(isTransfer));
   placeLabels(context);
   layoutFooter(context, geometry.pauses);

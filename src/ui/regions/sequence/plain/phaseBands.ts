@@ -1,6 +1,7 @@
 /** Lays out the phases as alternating bands, with their names above the lanes. */
-import type { ExchangePhase } from '../../../../view/index.ts';
+import type { ExchangePhase, SequenceExchange } from '../../../../view/index.ts';
 import type { LayoutContext } from '../layout/sheet.ts';
+import { lineHeightOf } from './geometry.ts';
 
 export function layoutPhases(context: LayoutContext, phases: readonly ExchangePhase[]): void {
   const { plot, palette, frame, layers, labels, measure, fontSize, width, xOf } = context;
@@ -10,7 +11,7 @@ export function layoutPhases(context: LayoutContext, phases: readonly ExchangePh
   }));
   for (const { left, right } of bands.filter((_, i) => i % 2 === 0)) {
     const band = { type: 'box', x: left, width: right - left, colour: palette.foreground, alpha: 0.05 } as const;
-    frame.push({ ...band, y: 0, height: plot.y });
+    frame.push({ ...band, y: plot.y - lineHeightOf(context), height: lineHeightOf(context) });
     layers.lanes.push({ ...band, y: plot.y, height: plot.height });
   }
   const gap = 0.8 * fontSize;
@@ -32,7 +33,7 @@ export function layoutPhases(context: LayoutContext, phases: readonly ExchangePh
   const { names, xs } = full.isOverBand && (full.xs[0] ?? 0) >= 0 && !context.isNarrow ? full : placementOf(namesOf(1));
   names.forEach((text, i) => {
     const x = xs[i] ?? 0;
-    if (x >= 0) frame.push({ type: 'text', x, y: plot.y / 2 + 1, text, font: 'bold', colour: palette.foreground });
+    if (x >= 0) frame.push({ type: 'text', x, y: headingY(context), text, font: 'bold', colour: palette.foreground });
   });
 }
 
@@ -51,9 +52,23 @@ function spreadApart(wanted: readonly number[], widths: readonly number[], limit
 }
 
 /** The diagram of a repair has its title in place of the phases. */
-export function layoutTitle({ plot, frame, palette, measure }: LayoutContext, texts: readonly string[]): void {
+export function layoutTitle(context: LayoutContext, texts: readonly string[]): void {
+  const { plot, frame, palette, measure } = context;
   const text = texts.find((each) => measure(each, 'bold') <= plot.width);
   if (text === undefined) return;
   const x = plot.x + (plot.width - measure(text, 'bold')) / 2;
-  frame.push({ type: 'text', x, y: plot.y / 2 + 1, text, font: 'bold', colour: palette.foreground });
+  frame.push({ type: 'text', x, y: headingY(context), text, font: 'bold', colour: palette.foreground });
+}
+
+/** The first line says that the diagram does not show what the headline speaks of. */
+export function layoutEarlierNote(context: LayoutContext, subject: NonNullable<SequenceExchange['earlier']>): void {
+  const { frame, palette, labels, measure, width, range } = context;
+  const text = labels.plain.earlier(subject, range.from).find((each) => measure(each, 'bold') <= width - 16) ?? '';
+  const height = lineHeightOf(context);
+  frame.push({ type: 'box', x: 0, y: 0, width, height: height - 2, colour: palette.foreground, alpha: 0.1 });
+  frame.push({ type: 'text', x: 8, y: height / 2, text, font: 'bold', colour: palette.foreground });
+}
+
+function headingY(context: LayoutContext): number {
+  return context.plot.y - lineHeightOf(context) / 2 + 1;
 }

@@ -2,7 +2,7 @@
 import { memberName, replaceControlChars, truncate } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
 import type { CommandResult, ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
-
+import { formatClock } from '../../../core/format/formatTime.ts';
 import type { PlainLabels } from '../layout/primitives.ts';
 
 type EventLabels = (event: SequenceEvent) => readonly string[];
@@ -27,6 +27,8 @@ export function plainLabels(messages: Messages, detailed: EventLabels): PlainLab
     event: (event, exchange) =>
       (event.type === 'message' ? messageLabels(messages, event, exchange) : otherLabels(messages, event, exchange)) ??
       detailed(event),
+    arrival: (outcome) => [messages.messageOutcomes.labels[outcome]],
+    earlier: (subject, time) => [texts.earlierAt(texts.earlier[subject], formatClock(time)), texts.earlier[subject]],
     later: texts.later,
     noResponse: texts.noResponse,
     removed: texts.removed,
@@ -35,10 +37,18 @@ export function plainLabels(messages: Messages, detailed: EventLabels): PlainLab
   };
 }
 
-function messageLabels(messages: Messages, event: MessageEvent, { events }: SequenceExchange): readonly string[] | undefined {
+function messageLabels(
+  messages: Messages,
+  event: MessageEvent,
+  { events, outcome }: SequenceExchange,
+): readonly string[] | undefined {
   const { flightLabels } = messages;
   const texts = messages.sequence.plain;
   const { from, to, index, term, at, arrivesAt } = event;
+  if (outcome !== undefined && outcome.fault !== 'lost' && outcome.messages.some(({ flight }) => flight === event.flight)) {
+    const name = messages.messageOutcomes.name(outcome.fault, event.message);
+    return term === 0 ? [name] : [texts.withTerm(name, term), name];
+  }
   if (event.effect !== undefined && event.loss === undefined) return undefined;
   switch (event.message) {
     case 'forward':

@@ -37,6 +37,17 @@ export function layoutPlainMarks(context: LayoutContext, exchange: SequenceExcha
   }
 }
 
+/** The outcome of a delayed or repeated message stands where it arrives. */
+export function layoutArrivals(context: LayoutContext, { events, outcome }: SequenceExchange): void {
+  if (outcome === undefined || outcome.fault === 'lost') return;
+  const texts = context.labels.plain.arrival(outcome.outcome);
+  for (const event of events) {
+    if (event.type !== 'message' || !outcome.messages.some(({ flight }) => flight === event.flight)) continue;
+    const y = context.yOf(event.to);
+    if (y !== undefined) requestLabel(context, event, texts, context.xOf(event.arrivesAt), y, 11 * context.scale);
+  }
+}
+
 /** An event without a mark is told by its arrow, or by the style of its lane. */
 function hasMark(exchange: SequenceExchange, event: LaneEvent, texts: readonly string[]): boolean {
   const { events, path, phases, repair } = exchange;
@@ -65,7 +76,7 @@ function isCommitOn(event: SequenceEvent, member: number): event is SequenceEven
 
 function requestLabel(
   context: LayoutContext,
-  event: LaneEvent,
+  event: SequenceEvent,
   texts: readonly string[],
   x: number,
   y: number,
@@ -86,7 +97,7 @@ function requestLabel(
     colour: event.type === 'abort' || event.type === 'truncate' ? palette.fault : palette.foreground,
     font: isMinor ? 'plain' : 'bold',
     rank: isMinor ? RANK.major : isSelected ? RANK.selected : RANK.fault,
-    group: event.type === 'refusal' && !isSelected ? texts[0] : undefined,
+    group: (event.type === 'refusal' || event.type === 'message') && !isSelected ? texts[0] : undefined,
     id: event.id,
   });
 }

@@ -30,8 +30,10 @@ export function layoutWaves(context: LayoutContext, exchange: SequenceExchange, 
     exchange.repair === undefined
       ? !isBusy(exchange)
       : event.type === 'message' && event.message === 'ack' && exchange.repair.members.includes(event.from);
+  const hasOutcome = ({ event }: Arrow) =>
+    event.type === 'message' && exchange.outcome?.messages.some(({ flight }) => flight === event.flight);
   for (const [key, wave] of waves) {
-    const isImportant = wave.some((arrow) => isStrong(arrow) || arrow.emphasis === 'selected');
+    const isImportant = wave.some((arrow) => isStrong(arrow) || hasOutcome(arrow) || arrow.emphasis === 'selected');
     if (isImportant || wave.some(isRelevant)) requestLabel(context, exchange, key, wave, isImportant);
   }
   requestWaitingLabel(context, exchange);
@@ -63,7 +65,8 @@ function connectPath({ layers, scale }: LayoutContext, strong: readonly Arrow[])
 function waveOf({ parts }: SequenceExchange, { event }: Arrow): string {
   if (event.type !== 'message') return String(event.id);
   const { message, term, index, count, effect, at } = event;
-  return [parts.findIndex(({ to }) => at <= to), message, term, message === 'commit' ? 0 : index, count, effect].join();
+  const isDropped = event.loss?.cause === 'dropped';
+  return [parts.findIndex(({ to }) => at <= to), message, term, message === 'commit' ? 0 : index, count, effect, isDropped].join();
 }
 
 function requestLabel(
