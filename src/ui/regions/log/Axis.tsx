@@ -2,7 +2,8 @@
 import { useMessages } from '../../core/appContext.tsx';
 import { useMarks } from '../../core/selection/useMention.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
-import { GAP, labelStep } from './layout.ts';
+import { GAP } from './columnWidths.ts';
+import { labelStep } from './layout.ts';
 import type { MemberRowProps } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 

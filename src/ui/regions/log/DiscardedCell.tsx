@@ -1,8 +1,8 @@
 /** The entries that a member has discarded, struck out beside its row, after their indexes. */
 import type { DiscardedEntries } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { type DiscardedColumn, discardedChars, discardedIndexes, GAP } from './columnWidths.ts';
 import { CellSample, describeEntry, PLAIN_CELL } from './LogCell.tsx';
-import { type DiscardedColumn, discardedChars, discardedIndexes, GAP } from './layout.ts';
 import styles from './MemberRow.module.css';
 
 interface DiscardedCellProps {

@@ -11,9 +11,10 @@ import { termHue } from '../../core/theme/termHue.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../core/views/drawnParts.ts';
 import { BADGE_CHARS, cellText, isAlarmQuery, isInternal, isWrite } from './cellText.ts';
+import { GAP, NOTE_CHARS } from './columnWidths.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
-import { GAP, type LogColumn, NOTE_CHARS } from './layout.ts';
+import type { LogColumn } from './layout.ts';
 import type { CellMotion } from './rowMotion.ts';
 import { Ballot, type BallotWord, CellSign, type SignPlace } from './StepMarks.tsx';
 

@@ -3,7 +3,8 @@
  * stay the same while the run plays.
  */
 import { clamp } from '../../../base/index.ts';
-import { CELL_PADDING, CHAR, COMMIT_COLUMN, ENLARGEMENTS, GAP, type LogBox, type LogCellSize, minPitch } from './layout.ts';
+import { CELL_PADDING, CHAR, COMMIT_COLUMN, GAP, minPitch } from './columnWidths.ts';
+import { ENLARGEMENTS, type LogBox, type LogCellSize } from './layout.ts';
 
 /** The entries that can follow the longest given log before the first one leaves the view. */
 const SPARE_ENTRIES = 3;

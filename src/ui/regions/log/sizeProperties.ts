@@ -1,7 +1,7 @@
 /** Passes the log's layout to its style sheets, as the custom properties that size rows and cells. */
 import type { CSSProperties } from 'react';
+import { CELL_PADDING, GAP } from './columnWidths.ts';
 import type { LargeCells } from './largeCells.ts';
-import { CELL_PADDING, GAP } from './layout.ts';
 
 type SizeProperties = CSSProperties & Record<`--${string}`, string | number>;
 

@@ -5,7 +5,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { loadDrill, playingChallenge } from '../../../../src/lessons/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
-import { GAP } from '../../../../src/ui/regions/log/layout.ts';
+import { GAP } from '../../../../src/ui/regions/log/columnWidths.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun, put } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
