@@ -18,8 +18,8 @@ export interface ViewRequest {
   /** Its view is opened. */
   readonly view?: Subject | undefined;
   /**
-   * With an emphasis, the view is the subject: it gets the room, and on a phone it takes the cluster's place. `outline` also outlines
-   * it.
+   * With an emphasis, the view is the subject: it gets the room, and on a phone it takes the cluster's place. `outline` also
+   * outlines it.
    */
   readonly emphasis?: 'room' | 'outline' | undefined;
   /** Without a picture, the cluster is drawn as in free play. */
