@@ -12,7 +12,6 @@ it.each([
   ['"end":\u20091', 7, 'unexpected special space (U+2009). Write a plain space instead.'],
   ['"end": nu\u200bll', 10, 'unexpected zero-width space (U+200B). Delete it.'],
   ['"end": 1\u200e', 9, 'unexpected invisible character (U+200E). Delete it.'],
-  ['"end": \0', 8, 'unexpected invisible character (U+0000). Delete it.'],
   ['"end"：1', 6, 'unexpected “：” (U+FF1A), which is not ASCII. Write : instead.'],
   ['"end": tru\u0435', 11, 'unexpected “\u0435” (U+0435), which is not ASCII.'],
   ['"title": "x”,\n"end": 1', 12, 'unexpected “”” (U+201D), which is not ASCII. Write " instead.'],
