@@ -48,13 +48,15 @@ it.for([
   ['Chinese', zh, /\p{Script=Han}/u],
 ] as const)('explains every glyph, fill and kind of entry in %s', { tags: 'long' }, async ([, messages, script]) => {
   const rows = [...(await render(messages)).querySelectorAll<HTMLElement>('[data-legend]')];
-  const frame = 'src/view/frame/frame.ts';
-  const glyphs = [...literalsOf(frame, 'FlightKind'), ...literalsOf('src/ui/regions/sequence/layout/primitives.ts', 'GlyphKind')];
+  const glyphs = [
+    ...literalsOf('src/view/frame/messageTypes.ts', 'FlightKind'),
+    ...literalsOf('src/ui/regions/sequence/layout/primitives.ts', 'GlyphKind'),
+  ];
   expect(rows.map((row) => row.dataset.legend)).toEqual(
     expect.arrayContaining([
       ...glyphs.map((kind) => `glyph:${kind}`),
       ...literalsOf('src/ui/regions/stage/canvas/messageMarks.ts', 'MarkKind').map((mark) => `message:${mark}`),
-      ...literalsOf(frame, 'Fill').map((fill) => `fill:${fill}`),
+      ...literalsOf('src/view/frame/frame.ts', 'Fill').map((fill) => `fill:${fill}`),
       ...literalsOf('src/view/frame/logTypes.ts', 'EntryKind').map((kind) => `kind:${kind}`),
     ]),
   );
