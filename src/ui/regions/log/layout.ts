@@ -186,19 +186,27 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
 
   let wide: WideColumns = new Map();
   let pitch = tight;
-  const showsRange = (window: IndexRange | undefined) => window !== undefined && covers(window, range);
+  let inView = windowWith(wide, pitch) ?? windowOf(1);
   const space: RowSpace = {
     having(test) {
-      const inView = indexesOf(windowWith(wide, pitch) ?? windowOf(1));
-      return inView.filter((index) => !foldAt(index) && !wide.has(index) && entriesAt(frame, index).some(test)).reverse();
+      const narrow = indexesOf(inView).filter((index) => !foldAt(index) && !wide.has(index));
+      return narrow.filter((index) => entriesAt(frame, index).some(test)).reverse();
     },
     widen(index, limit, keepsRange) {
       const next = new Map(wide).set(index, charsAt(index, limit));
       const window = windowWith(next, pitch);
-      if (keepsRange ? showsRange(window) : window && marked.every((each) => contains(window, each))) wide = next;
+      if (window === undefined) return;
+      const isKept = keepsRange ? covers(window, range) : marked.every((each) => contains(window, each));
+      if (!isKept) return;
+      wide = next;
+      inView = window;
     },
     pad() {
-      if (showsRange(windowWith(wide, tight + PADDING * font))) pitch = tight + PADDING * font;
+      const padded = tight + PADDING * font;
+      const window = windowWith(wide, padded);
+      if (window === undefined || !covers(window, range)) return;
+      pitch = padded;
+      inView = window;
     },
   };
 
@@ -211,7 +219,7 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   } else if (cellSize !== undefined) widenNewWrites(space, isFixed);
   else widenByImportance(space, frame, named, range.last - foldedCount - RECENT_ENTRIES, request);
 
-  const window = mode === 'texts' ? windowOf(wide.size) : (windowWith(wide, pitch) ?? windowOf(1));
+  const window = mode === 'texts' ? windowOf(wide.size) : inView;
   const columns = indexesOf(window).map((index): LogColumn => {
     const fold = foldAt(index);
     if (fold !== undefined && index < Math.min(fold.last, window.last)) return { width: 0, chars: 0, isFolded: true };
@@ -250,7 +258,8 @@ function widenByImportance(space: RowSpace, frame: Frame, named: readonly number
   }
   pad();
   for (const index of having(isWrite)) widen(index, MAX_CHARS, true);
-  if (namesInternal || labelsInternal) for (const index of having((entry) => !isPlaceholder(entry))) widen(index, MAX_CHARS, true);
+  if (!namesInternal && !labelsInternal) return;
+  for (const index of having((entry) => !isWrite(entry) && !isPlaceholder(entry))) widen(index, MAX_CHARS, true);
 }
 
 /** @param entries those of one column */
