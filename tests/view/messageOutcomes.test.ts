@@ -125,7 +125,7 @@ describe('a late message', () => {
     const { run, enter } = await openWithHeldVote();
     const releasedAt = run.live();
     await enter('fault release MsgVoteResp all', 0.05);
-    expect(linesOf(run)[0]).toMatch(/^n\d ignored n\d’s late vote: its term, 2, is older than 3\.$/);
+    expect(linesOf(run)[0]).toMatch(/^n\d, in term 3, ignored n\d’s late vote from the old term 2\.$/);
     expect(diagramOf(run).arrows).toEqual(['voteGranted']);
     expect(diagramOf(run).parts.at(-1)?.to).toBe(outcomesOf(run).at(-1)?.at);
 
@@ -136,7 +136,7 @@ describe('a late message', () => {
       const { step } = run.state();
       if (step !== undefined) statements.push(formatStep(ENGLISH, step, { clock: formatClock }).statement);
     }
-    expect(statements).toContainEqual(expect.stringMatching(/^n\d ignores n\d’s late vote: its term, 2, is older than 3\.$/));
+    expect(statements).toContainEqual(expect.stringMatching(/^n\d, in term 3, ignores n\d’s late vote from the old term 2\.$/));
   });
 
   test('is a step at live too, although its arrival has no row in the trace', async () => {

@@ -4,7 +4,7 @@ import { capitalized, list } from './lists.ts';
 
 export interface OutcomeStyle {
   readonly isSimple?: boolean | undefined;
-  /** A step is told in the present tense. */
+  /** A step, which has one receiver, is told in the present tense. */
   readonly isPresent?: boolean;
 }
 
@@ -67,9 +67,9 @@ function partsOf(outcome: MessageOutcome, { isSimple, isPresent }: OutcomeStyle)
   };
 }
 
-function oldTerm({ outcome: { terms }, ofMessages }: Parts): string {
-  const its = ofMessages('its', 'their');
-  return terms === undefined ? `${its} term is old` : `${its} term, ${terms.message}, is older than ${terms.receiver}`;
+function ofOldTerm({ to, what, outcome: { terms } }: Parts, verb: string): string {
+  if (terms === undefined) return `${to} ${verb} ${what} from an old term.`;
+  return `${to}, in term ${terms.receiver}, ${verb} ${what} from the old term ${terms.message}.`;
 }
 
 const ignores = (p: Parts, reason: string): string => `${p.to} ${p.tense('ignores', 'ignored')} ${p.what}: ${reason}.`;
@@ -77,8 +77,8 @@ const refuses = (p: Parts, reason: string): string => `${p.to} did not grant ${p
 const it = (p: Parts): string => p.ofReceivers('it', 'they');
 
 const ARRIVALS: Readonly<Record<ArrivalOutcome, (parts: Parts) => string>> = {
-  oldTerm: (p) => ignores(p, oldTerm(p)),
-  rejectedOldTerm: (p) => `${p.to} ${p.tense('rejects', 'rejected')} ${p.what}: ${oldTerm(p)}.`,
+  oldTerm: (p) => ofOldTerm(p, p.tense('ignores', 'ignored')),
+  rejectedOldTerm: (p) => ofOldTerm(p, p.tense('rejects', 'rejected')),
   electionOver: (p) => ignores(p, `that round of voting ${p.tense('is', 'was')} over`),
   notLeader: (p) => ignores(p, `${it(p)} no longer ${p.tense('leads', 'led')}`),
   counted: (p) =>
