@@ -30,7 +30,7 @@ const MONO_COLUMN_WIDTH = 0.6;
 /** Allows for browsers that round each advance to whole pixels. */
 const RESERVE = 1.02;
 /** A key or a value can have any length, and no box holds more than this. */
-const MAX_LENGTH = 1_000;
+export const MAX_TEXT_LENGTH = 1_000;
 
 /**
  * The width of a line in the unit of the font's size.
@@ -43,7 +43,7 @@ export function textWidth(
 ): number {
   if (face === 'mono') return columnCount(text) * MONO_COLUMN_WIDTH * fontSize;
   let ems = 0;
-  for (const char of text.slice(0, MAX_LENGTH)) {
+  for (const char of text.slice(0, MAX_TEXT_LENGTH)) {
     const at = char <= '~' ? char.charCodeAt(0) - 32 : CHARS.indexOf(char);
     const regular = REGULAR[at];
     // Other alphabets count as wide letters, and other symbols, CJK and emoji as squares.
@@ -59,6 +59,6 @@ const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff0
 /** The columns that a text takes in a monospaced font. */
 export function columnCount(text: string): number {
   let count = 0;
-  for (const char of text.slice(0, MAX_LENGTH)) count += char > '~' && DOUBLE_WIDTH.test(char) ? 2 : 1;
+  for (const char of text.slice(0, MAX_TEXT_LENGTH)) count += char > '~' && DOUBLE_WIDTH.test(char) ? 2 : 1;
   return count;
 }

@@ -12,6 +12,12 @@ test.each([
   expect(shorten([text], 97, { fontSize: 10, charWidth: 1 })).toBe(shown);
 });
 
+test('a value of a megabyte is cut like a short one', () => {
+  const font = { fontSize: 10, charWidth: 1 };
+  expect(shorten(['x'.repeat(30)], 40, font)).toBe('xxxxx…');
+  expect(shorten(['x'.repeat(1_000_000)], 40, font)).toBe('xxxxx…');
+});
+
 test('a key of thousands of segments has no shorter paths', () => {
   expect(shorterPaths('/a'.repeat(20_000))).toHaveLength(0);
 });

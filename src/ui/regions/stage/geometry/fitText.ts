@@ -1,6 +1,7 @@
 /** Shortens and wraps a label's text to a width. */
+import { firstWhere } from '../../../../base/index.ts';
 import { splitWords } from '../../../core/format/splitWords.ts';
-import { type TextFont, textWidth } from '../../../core/format/textWidth.ts';
+import { MAX_TEXT_LENGTH, type TextFont, textWidth } from '../../../core/format/textWidth.ts';
 
 /** A member's texts are measured in regular type. They have no box, so their bold parts may be a little wider. */
 export const MEMBER_WEIGHT = 400;
@@ -30,9 +31,10 @@ export function shorten(forms: readonly string[], width: number, font: TextFont,
   const last = forms.at(-1) ?? '';
   const shorter = shorterPaths(last);
   if (shorter.length > 0) return shorten(shorter, width, font, isBoxed);
-  const chars = [...last];
-  while (chars.length > 1 && !isShort(`${chars.join('')}…`)) chars.pop();
-  return `${chars.join('')}…`;
+  const chars = [...last.slice(0, MAX_TEXT_LENGTH)];
+  const cutTo = (length: number) => `${chars.slice(0, length).join('')}…`;
+  const fittingLength = firstWhere(chars.length, (length) => !isShort(cutTo(length + 1)));
+  return cutTo(Math.max(1, fittingLength));
 }
 
 /** A word with its number and spaces, or Chinese characters with their punctuation. */
