@@ -1,7 +1,7 @@
 /** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
 import { m } from 'framer-motion';
 import { memo, useState } from 'react';
-import { deepEqual } from '../../../base/index.ts';
+import { deepEqual, truncate } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { type LogCell as Cell, isLeaseRevoke, isPlaceholder, type MarkedCell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -229,12 +229,17 @@ function CellContent({ cell, chars, column, slidesIn = false, isDescribed = fals
   );
 }
 
-/** The command of an entry in full, unless it is an invented one. */
+/** A value can have a megabyte, which is slow to lay out and useless to hear. */
+const MAX_DESCRIBED_LENGTH = 300;
+
+/** The command of an entry, unless it is an invented one. */
 export function describeEntry(
   messages: Messages,
   command: Pick<Cell, 'kind' | 'key' | 'value' | 'term'> & Partial<Pick<Cell, 'call'>>,
 ): string {
-  const { kind, key, value, term } = command;
+  const { kind, term } = command;
+  const key = truncate(command.key, MAX_DESCRIBED_LENGTH);
+  const value = truncate(command.value, MAX_DESCRIBED_LENGTH);
   const { entry } = messages.log;
   switch (kind) {
     case 'put':

@@ -1,7 +1,7 @@
 /** The text of a log cell for screen readers. */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { describeCell } from '../../../../src/ui/regions/log/LogCell.tsx';
+import { describeCell, describeEntry } from '../../../../src/ui/regions/log/LogCell.tsx';
 import { logGrid } from '../../../../src/view/index.ts';
 import { frameOf, memberOf, textsOf } from '../../../view/buildFrame.ts';
 
@@ -24,4 +24,9 @@ test('an applied entry names the revision it created, or says that no key change
     'committed on n2, not yet applied',
     'committed on n2, not yet applied',
   ]);
+});
+
+test('the description of an entry has only the beginning of a large value', () => {
+  const put = { kind: 'put', term: 1, key: 'big', value: 'x'.repeat(1_000_000) } as const;
+  expect(describeEntry(ENGLISH, put)).toBe(`put big ${'x'.repeat(299)}…`);
 });
