@@ -88,7 +88,8 @@ export const sequence = {
   /** The labels of the plain diagram. */
   plain: {
     splitVote: 'Split vote',
-    shortPhases: { answered: 'Reply', confirmingRead: 'Confirm', reading: 'Reply' },
+    alarm: 'Refused: only an alarm is replicated',
+    shortPhases: { alarm: 'Only an alarm', answered: 'Reply', confirmingRead: 'Confirm', reading: 'Reply' },
     repairs: {
       overwrite: (names: readonly string[]) => `The leader overwrites conflicting entries on ${list(names)}`,
       snapshot: (names: readonly string[]) => `The leader sends a snapshot to ${list(names)}`,

@@ -85,7 +85,8 @@ export const sequence: typeof english = {
   },
   plain: {
     splitVote: '选票瓜分',
-    shortPhases: { answered: '响应', confirmingRead: '确认', reading: '响应' },
+    alarm: '被拒绝：复制的只是告警',
+    shortPhases: { alarm: '只是告警', answered: '响应', confirmingRead: '确认', reading: '响应' },
     repairs: {
       overwrite: (names) => `Leader 覆盖 ${names.join('、')} 上冲突的条目`,
       snapshot: (names) => `Leader 把快照发给 ${names.join('、')}`,

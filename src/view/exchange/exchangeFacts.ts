@@ -1,5 +1,6 @@
 /** Derives what an exchange says beyond its events: its phases, the counts of its majorities, and the fates of its requests. */
 
+import { storyOf } from '../facts/requestStory.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
 import type { ConfigFrame } from '../frame/configFrame.ts';
 import type { OperationPhase, TrackedOperation } from '../frame/operations.ts';
@@ -10,7 +11,7 @@ import { findRequest } from '../sequence/findEvents.ts';
 import { deletionOf, type ExchangeSource, type ExchangeTopic, isAboutCall, isCampaign, isRole } from './chooseTopic.ts';
 
 export interface ExchangePhase extends TimeRange {
-  readonly phase: OperationPhase | 'splitVote';
+  readonly phase: OperationPhase | 'splitVote' | 'refused' | 'alarm';
 }
 
 /** A leader overwrites some members' entries, sends them a snapshot or missing entries, or only makes itself known. */
@@ -88,6 +89,8 @@ function phasesIn(source: ExchangeSource, topic: ExchangeTopic, parts: readonly 
     isAboutCall(topic) && topic.events.every((event) => event.type !== 'request' || event.loss !== undefined);
   if (operation === undefined || hasReachedNoMember) return [];
   const end = parts.at(-1)?.to ?? 0;
+  if (operation === topic.request && storyOf(frame, operation).isRefused)
+    return [{ phase: operation.raisesAlarm ? 'alarm' : 'refused', from: operation.begunAt, to: end }];
   const begun = phasesOf(frame, operation).flatMap(({ phase, from }) => (from === undefined || from > live ? [] : { phase, from }));
   const splitAt = topic.prelude.find(isCampaign)?.at;
   const splitVote = parts.filter(({ from, to }) => splitAt !== undefined && from <= splitAt && splitAt <= to);

@@ -86,6 +86,7 @@ function afterPhaseRow(fold: Fold, request: RequestOperation, row: Row): Request
     case 'leader':
       return { ...request, type: 'write', isForwarded, hasAwaitedLeader: true };
     case 'alarm':
+      return { ...request, type: 'write', isForwarded, raisesAlarm: true };
     case 'proposed':
     case 'forwarded':
       return { ...request, type: 'write', isForwarded };

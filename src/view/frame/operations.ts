@@ -40,6 +40,8 @@ export interface RequestOperation extends Progress<CommandPhase> {
   readonly failedAttempts?: { readonly count: number; readonly firstMember: number } | undefined;
   /** This attempt has waited for its member to learn of a leader. */
   readonly hasAwaitedLeader?: true;
+  /** Its member is out of space, and proposes an alarm in its place. */
+  readonly raisesAlarm?: true;
   /** The latest election that was won before the request was committed or confirmed. */
   readonly election?: { readonly leader: number; readonly term: number; readonly at: number } | undefined;
 }

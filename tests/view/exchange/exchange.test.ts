@@ -43,6 +43,14 @@ describe('an exchange', () => {
     expect(arrows).not.toContain('heartbeat');
   });
 
+  it('says that the entry behind a refused put is only an alarm', async () => {
+    const { run, type } = openCluster(3, { quotaBytes: 40_000 });
+    await type(`put big ${'x'.repeat(50_000)}`);
+    await type(`put big ${'x'.repeat(50_000)}`);
+    expect(pathOf(exchangeOf(run))).toContain('append');
+    expect(phasesOf(exchangeOf(run))).toEqual(['alarm']);
+  });
+
   it('follows a read through the leader’s confirmation, and has its result', async () => {
     const exchange = exchangeOf(await DIAGRAM_RUNS.get());
     expect(pathOf(exchange)).toEqual(['request', 'readIndex', 'heartbeat', 'heartbeatAck', 'readIndexAnswer', 'response']);

@@ -14,7 +14,7 @@ export function plainLabels(messages: Messages, detailed: EventLabels): PlainLab
   const withShortTerm = (role: string, term: number) => messages.timeline.detailed(role, messages.timeline.shortTerms(term, term));
   return {
     phase(phase) {
-      const name = phase === 'splitVote' ? texts.splitVote : messages.phases.names[phase];
+      const name = phase === 'splitVote' || phase === 'alarm' ? texts[phase] : messages.phases.names[phase];
       return [name, shortPhases[phase] ?? name];
     },
     repair: ({ type, members }) => [texts.repairs[type](members.map(memberName)), texts.shortRepairs[type]],
