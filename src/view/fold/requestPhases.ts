@@ -74,7 +74,10 @@ export function requestAfter(fold: Fold, request: RequestOperation, row: Row, co
 
 function afterElection(fold: Fold, request: RequestOperation, { a: leader, time: at }: Row): RequestOperation | undefined {
   const winner = fold.members[leader - 1];
-  const isUndecided = request.call.state === 'open' && !('committed' in request.starts || 'reading' in request.starts);
+  // A member that has not heard of its entry's commit needs a leader to tell it.
+  const knowsCommit =
+    'committed' in request.starts && (fold.members[request.member - 1]?.commitIndex ?? 0) >= (request.entry?.index ?? 0);
+  const isUndecided = request.call.state === 'open' && !knowsCommit && !('reading' in request.starts);
   const hasWon = winner?.role === 'leader' && winner.changedAt === at;
   return isUndecided && hasWon ? { ...request, election: { leader, term: winner.term, at } } : undefined;
 }

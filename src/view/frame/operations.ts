@@ -42,7 +42,7 @@ export interface RequestOperation extends Progress<CommandPhase> {
   readonly hasAwaitedLeader?: true;
   /** Its member is out of space, and proposes an alarm in its place. */
   readonly raisesAlarm?: true;
-  /** The latest election that was won before the request was committed or confirmed. */
+  /** The latest election that was won before the request's member learned of its commit or its read index. */
   readonly election?: { readonly leader: number; readonly term: number; readonly at: number } | undefined;
 }
 

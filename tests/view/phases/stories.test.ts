@@ -150,6 +150,13 @@ test('Why? tells of the attempts and the election that a read has waited for', a
   `);
 });
 
+test('Why? tells of the election that brought a commit, which a blocked leader could not report', async () => {
+  const { type, why } = open();
+  await type(1, 'fault disk 3 stall');
+  await type(1, 'put a 1', 3_000);
+  expect((await why())[0]).toMatch(/waited for the election of n\d/);
+});
+
 test('Why? tells of a write’s wait for its member to hear a leader, and for a reconnection', async () => {
   const { type, act, why } = open();
   await act(2_500, { type: 'cut', cause: 'hand', links: LINKS.filter((link) => link.includes(1)) });
