@@ -99,8 +99,8 @@ describe('a lost message', () => {
   });
 
   test.each([
-    ['MsgApp 3>1', 'n3’s AppendEntries to n1 was lost, but the leader resent the entries.'],
-    ['MsgApp all', 'n3’s AppendEntries messages to n1 and n2 were lost, but the leader resent the entries.'],
+    ['MsgApp 3>1', 'n3’s AppendEntries to n1 was lost, and the leader later resent the entries.'],
+    ['MsgApp all', 'n3’s AppendEntries messages to n1 and n2 were lost, and the leader later resent the entries.'],
     ['MsgAppResp 1>3', 'n1’s acknowledgement to n3 was lost, but the others made a majority.'],
   ])('is the small line of a put that succeeds without the next %s', async (target, sentence) => {
     const { run, enter, largeLine } = openCluster(3);
@@ -150,6 +150,14 @@ describe('a late message', () => {
       if (subject?.type === 'event' && subject.ignored) ignored.push([subject.ignored.outcome, at, run.state().atLive]);
     }
     expect(ignored).toEqual([['counted', outcomesOf(run)[0]?.at, true]]);
+  });
+
+  test('is an acknowledgement that the commit has not waited for', async () => {
+    const { run, enter, type } = openCluster(3);
+    await enter('fault hold MsgAppResp 1>3', 0.1);
+    await type('put a 1');
+    await type('fault release');
+    expect(linesOf(run)[0]).toBe('n3 had committed the entries without waiting for some of n1’s late acknowledgements.');
   });
 
   test('is one of dozens that have one sentence', async () => {

@@ -81,6 +81,7 @@ const ARRIVALS: Readonly<Record<ArrivalOutcome, (parts: Parts) => string>> = {
   rejectedOldTerm: (p) => ofOldTerm(p, p.tense('rejects', 'rejected')),
   electionOver: (p) => ignores(p, `that round of voting ${p.tense('is', 'was')} over`),
   notLeader: (p) => ignores(p, `${it(p)} no longer ${p.tense('leads', 'led')}`),
+  afterCommit: (p) => `${p.to} had committed the ${p.ofMessages('entry', 'entries')} without waiting for ${p.what}.`,
   counted: (p) =>
     ignores(p, `${it(p)} ${p.tense('has', 'had')} already counted ${p.outcome.senders.length > 1 ? 'them' : p.outcome.senders[0]}`),
   hasEntries: (p) =>
@@ -103,7 +104,7 @@ const LOSSES: Readonly<Record<LossOutcome, (parts: Parts) => string>> = {
   notResent: (p) => `and Raft does not resend ${p.ofMessages('it', 'them')}`,
   retried: () => 'and a timeout began another campaign',
   campaignFailed: () => 'and that campaign failed',
-  resent: ({ outcome }) => `but the leader resent the ${outcome.kind === 'snapshot' ? 'data' : 'entries'}`,
+  resent: ({ outcome }) => `and the leader later resent the ${outcome.kind === 'snapshot' ? 'data' : 'entries'}`,
   otherVotes: () => 'but the other votes were enough',
   otherAcks: () => 'but the others made a majority',
   next: (p) => `but the next ${p.ofMessages('one', 'ones')} arrived${p.outcome.kind === 'heartbeat' ? ' in time' : ''}`,
@@ -126,6 +127,7 @@ export const messageOutcomes = {
     rejectedOldTerm: 'rejected: old term',
     electionOver: 'ignored: voting is over',
     notLeader: 'ignored: not the leader',
+    afterCommit: 'already committed',
     counted: 'already counted',
     hasEntries: 'already has the entries',
     sameVote: 'the same vote again',

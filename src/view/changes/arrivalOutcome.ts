@@ -37,10 +37,11 @@ const OUTCOMES_IN_TERM: Readonly<Partial<Record<FlightKind, OutcomeInTerm>>> = {
   preVoteGranted: voteOutcome('preCandidate'),
   preVoteRefused: voteOutcome('preCandidate'),
   heartbeatAck: (_, { role }) => role !== 'leader' && 'notLeader',
-  ack({ from, index }, { role, progress }) {
+  ack({ from, index }, { role, progress, commitIndex }) {
     const peer = progress[from - 1];
     if (peer === undefined) return role !== 'leader' && 'notLeader';
-    return (index < peer.match || (index === peer.match && peer.state !== 'probe')) && 'counted';
+    if (index < peer.match || (index === peer.match && peer.state !== 'probe')) return 'counted';
+    return index > peer.match && index <= commitIndex && 'afterCommit';
   },
   reject({ from, index }, { role, progress }) {
     const peer = progress[from - 1];

@@ -9,6 +9,8 @@ export const ARRIVAL_OUTCOMES = [
   'rejectedOldTerm',
   'electionOver',
   'notLeader',
+  /** The leader had committed the acknowledged entries without this follower. */
+  'afterCommit',
   /** The candidate or leader already had this vote or acknowledgement. */
   'counted',
   'hasEntries',
