@@ -24,10 +24,11 @@ function single(verb: string, done: string): ActionTexts {
   };
 }
 
-function random(word: string, noun: string, active: (amount: string) => string): ActionTexts {
+function random(word: string, noun: string, active: (amount: string, links: string) => string): ActionTexts {
   return {
     label: ({ text }) => (text === '' ? [`end ${noun}`] : [`${word} ${text}`, word]),
-    done: (subject) => `${subject.text === '' ? `Ended ${noun}` : active(subject.text)} ${describeLinks(subject)}`,
+    done: (subject) =>
+      subject.text === '' ? `Ended ${noun} ${describeLinks(subject)}` : active(subject.text, describeLinks(subject)),
     branchWithout: ({ text }) => (text === '' ? `${noun} not ended` : `no ${noun}`),
   };
 }
@@ -65,7 +66,11 @@ export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = 
     done: describeRelease,
     branchWithout: ({ text }) => `${text || 'messages'} not released`,
   },
-  loss: random('loss', 'message loss', (share) => `Losing ${share} of the messages`),
-  duplicate: random('duplicate', 'duplication', (share) => `Duplicating ${share} of the messages`),
-  reorder: random('reorder', 'reordering', (delay) => `Reordering messages by up to ${delay}`),
+  loss: random('loss', 'message loss', (share, links) => `Losing ${share} of the messages ${links}`),
+  duplicate: random(
+    'duplicate',
+    'duplication',
+    (share, links) => `Duplicating ${share} of the messages ${links}, except forwarded writes`,
+  ),
+  reorder: random('reorder', 'reordering', (delay, links) => `Reordering messages by up to ${delay} ${links}`),
 };

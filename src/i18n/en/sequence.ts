@@ -124,7 +124,7 @@ export const sequence = {
     removed: 'removed',
     refused: (command: string) => `${command} (refused)`,
     watchEvent: 'watch event',
-    noResponse: 'no response yet',
+    noResponse: 'no response',
     keys: (count: number) => (count === 0 ? 'not found' : `${count} ${count === 1 ? 'key' : 'keys'}`),
   },
 };

@@ -29,8 +29,8 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     'A member holds the request until it knows a leader, or until the timeout.',
   ],
   needsOwnLeader: [
-    'The cluster has a leader, but this member does not know of it.',
-    'Every write and every linearizable read goes through the leader, so the member holds the request until it hears from one.',
+    'The cluster has a leader, but this member does not hear from it.',
+    'Every write and every linearizable read goes through the leader, so the request cannot finish until that changes.',
   ],
   readNeedsMajority: [
     'A linearizable read waits until a majority confirms the leader, because a newer leader may have newer writes.',

@@ -115,7 +115,7 @@ export const sequence: typeof english = {
     removed: '已移除',
     refused: (command) => `${command}（连接被拒绝）`,
     watchEvent: 'watch 事件',
-    noResponse: '尚无响应',
+    noResponse: '没有响应',
     keys: (count) => (count === 0 ? '未找到' : `${count} 个 key`),
   },
 };

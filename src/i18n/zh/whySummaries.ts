@@ -25,8 +25,8 @@ const PRINCIPLES: Readonly<Record<ReasonOf<'principle'>['name'], Sentences>> = {
     '请求会一直在节点上等待，直到节点得知谁是 Leader，或者请求超时。',
   ],
   needsOwnLeader: [
-    '集群有 Leader，但这个节点不知道。',
-    '写入和线性一致读都要经过 Leader，所以请求要一直等到节点收到 Leader 的消息。',
+    '集群有 Leader，但这个节点收不到它的消息。',
+    '写入和线性一致读都要经过 Leader，所以在恢复联系之前，请求无法完成。',
   ],
   readNeedsMajority: ['线性一致读要等多数派确认 Leader 的身份，因为可能已有新 Leader 接受了新的写入。'],
   readsAfterConfirmation: [

@@ -153,7 +153,7 @@ it('does not suggest that the cluster has no leader while a read waits at an iso
   pass(cluster, 4 * SECOND);
   const call = ask(cluster, get('a'), [2]);
   pass(cluster, SECOND);
-  expect(screen(cluster, { type: 'call', call })).toContain('The cluster has a leader, but this member does not know of it.');
+  expect(screen(cluster, { type: 'call', call })).toContain('The cluster has a leader, but this member does not hear from it.');
 });
 
 it('follows an election from the timers to the old leader’s return', () => {
