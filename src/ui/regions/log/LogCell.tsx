@@ -10,7 +10,7 @@ import { CHANGE_TRANSITION } from '../../core/playhead/useAnimatesChanges.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { DEFAULT_DRAWN, type Drawn } from '../../core/views/drawnParts.ts';
-import { BADGE_CHARS, cellText, isAlarmQuery, isInternal, isWrite } from './cellText.ts';
+import { BADGE_CHARS, cellText, internalText, isAlarmQuery, isInternal, isWrite } from './cellText.ts';
 import { GAP, NOTE_CHARS } from './columnWidths.ts';
 import { SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
@@ -217,7 +217,7 @@ function CellContent({ cell, chars, column, slidesIn = false, isDescribed = fals
             )}
           </span>
         )}
-        <span className={styles.text}>{column?.isInternal ? messages.log.internal : cellText(messages, cell, chars)}</span>
+        <span className={styles.text}>{column?.isInternal ? internalText(messages, cell) : cellText(messages, cell, chars)}</span>
       </>
     );
   const attributes = { className: styles.entry, translate: 'no', 'aria-hidden': isDescribed || undefined } as const;

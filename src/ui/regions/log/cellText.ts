@@ -26,6 +26,12 @@ export function cellText({ log, clientName }: Messages, entry: Command, maxWidth
   return kind === 'put' ? keyTail(key, maxWidth) : log.short[kind];
 }
 
+/** The text of an entry that is no write. An alarm and a change of members keep their names, because the user has caused them. */
+export function internalText(messages: Messages, entry: Command): string {
+  const isRoutine = entry.kind === 'noop' || isInternal(entry.key);
+  return (!isRoutine && cellText(messages, entry, BADGE_CHARS)) || messages.log.internal;
+}
+
 export function isAlarmQuery({ kind, key, value }: Pick<LogCell, 'kind' | 'key' | 'value'>): boolean {
   return kind === 'other' && key === 'alarm' && value === 'get';
 }

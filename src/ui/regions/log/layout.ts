@@ -11,7 +11,7 @@ import {
   isPlaceholder,
 } from '../../../view/index.ts';
 import { columnCount } from '../../core/format/textWidth.ts';
-import { BADGE_CHARS, isWrite } from './cellText.ts';
+import { BADGE_CHARS, internalText, isWrite } from './cellText.ts';
 import {
   CHAR,
   commitColumnWidth,
@@ -105,7 +105,7 @@ export interface LogColumn {
   readonly isFolded?: boolean;
   /** The headline names its entry, so it has a text even where the picture leaves out those of internal entries. */
   readonly isNamed?: boolean;
-  /** Its text is "internal". */
+  /** Its text is that of `internalText`. */
   readonly isInternal?: boolean;
 }
 
@@ -168,7 +168,9 @@ export function layoutLog(frame: Frame, messages: Messages, box: LogBox, request
   const named = namedWithText(frame, namesAnyKind).filter((index) => index > startUp);
   const isInternal = (index: number) => !named.includes(index) && saysInternal(entriesAt(frame, index), request);
   const charsAt = (index: number, limit = MAX_CHARS) =>
-    isInternal(index) ? columnCount(messages.log.internal) : textChars(frame, messages, index, hasNotes, limit);
+    isInternal(index)
+      ? Math.max(...entriesAt(frame, index).map((entry) => columnCount(internalText(messages, entry))))
+      : textChars(frame, messages, index, hasNotes, limit);
 
   /** The indexes in view beside these wide columns; undefined if one of those would be out of view. */
   const windowWith = (wide: WideColumns, pitch: number): IndexRange | undefined => {

@@ -57,6 +57,17 @@ describe('columns', () => {
     expect([false, true].map(charsWith)).toEqual([0, 'config'.length]);
   });
 
+  it('say "internal" only in entries that the user has not caused', () => {
+    const range = { first: 1, last: 1 };
+    const charsOf = (kind: EntryText['kind'], key: string) => {
+      const frame = cluster(1, '1', 1, [{ ...put(1, 1, key, '', 0), kind }]);
+      return layoutLog(frame, ENGLISH, LAPTOP, { range, windowOf: () => range, labelsInternal: true }).columns[0]?.chars;
+    };
+    expect(charsOf('other', 'memberAttributes')).toBe('internal'.length);
+    expect(charsOf('other', 'alarm')).toBe('alarm'.length);
+    expect(charsOf('conf', '')).toBe('config'.length);
+  });
+
   it('show the writes on both sides of a partition in full, within the row and without an empty column', () => {
     let seed = 1;
     const upTo = (most: number) => {
