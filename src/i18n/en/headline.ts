@@ -195,7 +195,7 @@ const activities: ActivitySentences = {
   leaseExpired: ({ count, fastClock, changes }) =>
     `${count === 1 ? 'A lease' : `${counted(count)} leases`} expired${fastClock ? ` by ${fastClock}’s fast clock` : ''}, which ${describeChanges(changes)}.`,
   autoCompacted: ({ revision }) => `Automatic compaction discarded the revisions before ${revision}.`,
-  replaces: ({ members }) => `The leader overwrote entries of ${list(members)}.`,
+  replaces: ({ members }) => `${list(members)} discarded the end of ${members.length > 1 ? 'their logs' : 'its log'}.`,
   writeDiscarded: ({ write, members }, wording) =>
     `${whose(wording)} uncommitted ${nameWrite(write)} was discarded on ${list(members)}.`,
   writesDiscarded: (writes) => severalWrites(writes, `uncommitted writes were discarded on ${list(writes.members)}`),

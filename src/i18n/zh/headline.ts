@@ -165,7 +165,7 @@ const activities: ActivitySentences = {
   leaseExpired: ({ count, fastClock, changes }) =>
     `${fastClock ? `${fastClock} 的时钟偏快，` : ''}${count} 个租约过期了，etcd ${describeChanges(changes)}。`,
   autoCompacted: ({ revision }) => `etcd 自动压缩后，${describeCompaction(revision)}`,
-  replaces: ({ members }) => `${list(members)} 的部分条目被 Leader 覆盖了。`,
+  replaces: ({ members }) => `${list(members)} 丢弃了日志末尾的条目。`,
   writeDiscarded: ({ write, members }, wording) => `${nameWrite(write, wording)}没有提交，被 ${list(members)} 丢弃了。`,
   writesDiscarded: (writes) => severalWrites(writes, `没有提交，被 ${list(writes.members)} 丢弃了`),
   conflicts: ({ members }) => `${list(members)} 的日志与 Leader 存在冲突。`,

@@ -69,7 +69,7 @@ export const SWITCH_EFFECTS = {
   'no-joint-consensus': { rules: [], guarantees: ['safety'], reasons: ['stepsDown'] },
   'skip-prev-log-check': { rules: ['appendPrev'], guarantees: ['safety', 'replication'], reasons: [] },
   'raw-heartbeat-commit': { rules: ['separateHeartbeats'], guarantees: ['safety', 'replication'], reasons: [] },
-  'always-truncate': { rules: ['appendConflict'], guarantees: ['safety', 'replication'], reasons: [] },
+  'always-truncate': { rules: ['appendConflict'], guarantees: ['safety', 'replication'], reasons: ['gaveUp'] },
   'applied-index-without-data': { rules: [], guarantees: ['safety'], reasons: ['readChecks'] },
   'read-before-first-commit': { rules: ['readIndex'], guarantees: ['readQuorum'], reasons: ['readChecks'] },
   // The model reads this one from `Frame.timing`.
