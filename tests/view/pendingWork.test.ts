@@ -43,9 +43,16 @@ describe('a conflict between logs', () => {
     expect(logConflictOf(frameWith('1 1 4 5', '1 1 4 4', '1 1 2 2'))?.index).toBe(3);
   });
 
+  it('names the term that is committed', () => {
+    const now = nowOf(frameOf([memberOf(1, '1 2 4', 3), memberOf(2, '1 2 4', 1), memberOf(3, '1 3', 1)]));
+    expect(formatNow(ENGLISH, now)).toContain('conflict at index 2: term 2 (committed) on n1 and n2; term 3 on n3');
+  });
+
   it('is stated in Now, with the members that hold each term, as in Figure 8 (c)', async () => {
     const now = nowOf(frameWith('1 2 4', '1 2', '1 2', '1', '1 3'));
-    expect(formatNow(ENGLISH, now)).toContain('conflict at index 2: term 2 on n1, n2 and n3; term 3 on n5');
-    expect(formatNow(await loadMessages('zh'), now)).toContain('索引 2 冲突：n1、n2、n3 是任期 2 的条目，n5 是任期 3 的条目');
+    expect(formatNow(ENGLISH, now)).toContain('conflict at index 2, not yet committed: term 2 on n1, n2 and n3; term 3 on n5');
+    expect(formatNow(await loadMessages('zh'), now)).toContain(
+      '索引 2 冲突，尚未提交：n1、n2、n3 是任期 2 的条目，n5 是任期 3 的条目',
+    );
   });
 });

@@ -15,7 +15,7 @@ export const changes = {
   actors: { user: 'You', script: 'Script', chaos: 'Chaos' },
   ended: (line: string) => `The page ended “${line}”, which it could not resume.`,
   atLive: 'Now',
-  inPast: 'Then',
+  inPast: 'State',
   action: (text: string, isLeader: boolean, _done?: string) => `${capitalized(text)}${isLeader ? ' (the leader)' : ''}`,
   /** The leader's name within an action. English marks the leader after the action instead. */
   leader: (name: string) => name,
@@ -33,8 +33,12 @@ export const changes = {
       const more = isMore ? 'more ' : '';
       return count === 0 ? `one ${more}failure can stop it` : `any ${count} ${more}may fail`;
     },
-    conflict: ({ index, terms }: NonNullable<Now['conflict']>) =>
-      `conflict at index ${index}: ${terms.map(({ term, members }) => `term ${term} on ${list(members)}`).join('; ')}`,
+    conflict({ index, terms, isUndecided }: NonNullable<Now['conflict']>): string {
+      const holders = terms.map(
+        ({ term, members, isCommitted }) => `term ${term}${isCommitted ? ' (committed)' : ''} on ${list(members)}`,
+      );
+      return `conflict at index ${index}${isUndecided ? ', not yet committed' : ''}: ${holders.join('; ')}`;
+    },
     oldData: (members: readonly string[]) => `${listWithVerb(members, 'has', 'have')} old data`,
     removed: 'it is removed, and accepts no writes',
     leasesStopped: 'no lease expires without a leader',

@@ -32,8 +32,12 @@ export const changes: typeof english = {
       if (count === 0) return isMore ? '再有 1 个节点故障就可能无法写入' : '集群没有容错能力';
       return `${isMore ? '还' : ''}可容忍 ${count} 个节点故障`;
     },
-    conflict: ({ index, terms }) =>
-      `索引 ${index} 冲突：${terms.map(({ term, members }) => `${members.join('、')} 是任期 ${term} 的条目`).join('，')}`,
+    conflict({ index, terms, isUndecided }) {
+      const holders = terms.map(
+        ({ term, members, isCommitted }) => `${members.join('、')} 是任期 ${term} 的条目${isCommitted ? '（已提交）' : ''}`,
+      );
+      return `索引 ${index} 冲突${isUndecided ? '，尚未提交' : ''}：${holders.join('，')}`;
+    },
     oldData: (members) => `${members.join('、')} 的数据落后了`,
     removed: '该节点已被移除，不再接受写入',
     leasesStopped: '没有 Leader，租约不会过期',

@@ -8,7 +8,9 @@ import { fillAt } from './logGrid.ts';
 export interface LogConflict {
   readonly index: number;
   /** The terms at that index in ascending order, each with the members that hold it. */
-  readonly terms: readonly { readonly term: number; readonly members: readonly string[] }[];
+  readonly terms: readonly { readonly term: number; readonly members: readonly string[]; readonly isCommitted: boolean }[];
+  /** No entry has been committed at that index. */
+  readonly isUndecided: boolean;
 }
 
 /** Returns the conflict at the lowest index. Logs that agree at an index agree below it. Raft §5.3. */
@@ -20,8 +22,11 @@ export function logConflictOf(frame: Frame): LogConflict | undefined {
   const index = Math.min(...indexes);
   const holders = members.filter((member) => fillAt(member, index) !== undefined);
   const terms = [...new Set(holders.map(({ log }) => logTerm(log, index)))].sort((a, b) => a - b);
-  const holdersOf = (term: number) => holders.filter(({ log }) => logTerm(log, index) === term);
-  return { index, terms: terms.map((term) => ({ term, members: namesOf(holdersOf(term)) })) };
+  const entries = terms.map((term) => {
+    const ofTerm = holders.filter(({ log }) => logTerm(log, index) === term);
+    return { term, members: namesOf(ofTerm), isCommitted: ofTerm.some(({ commitIndex }) => commitIndex >= index) };
+  });
+  return { index, terms: entries, isUndecided: frame.highestCommitIndex < index };
 }
 
 function firstDifference(a: MemberFrame, b: MemberFrame): number | undefined {
