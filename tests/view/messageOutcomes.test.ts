@@ -111,6 +111,13 @@ describe('a lost message', () => {
     expect(diagramOf(run).events.flatMap((each) => ('call' in each ? each.type : []))).toEqual(['request', 'response']);
   });
 
+  test('is not said to be outvoted if all acknowledgements were lost', async () => {
+    const { run, enter } = openCluster(3);
+    await enter('fault drop next MsgAppResp 1,2>3');
+    await enter('put a 1', 1, 3);
+    expect(linesOf(run)[1]).toMatch(/^n\d’s acknowledgement to n3 was lost, but the next one arrived\.$/);
+  });
+
   test('is not said to be made up for if its follower times out', async () => {
     const { run, enter } = openCluster(3);
     await enter('fault drop MsgHeartbeat 3>1', 2.5);
@@ -158,6 +165,14 @@ describe('a late message', () => {
     await type('put a 1');
     await type('fault release');
     expect(linesOf(run)[0]).toBe('n3 had committed the entries without waiting for some of n1’s late acknowledgements.');
+  });
+
+  test('is of no use after its read has timed out', async () => {
+    const { run, enter, type } = openCluster(3);
+    await enter('fault hold MsgReadIndexResp 3>1');
+    await type('get a', 6);
+    await type('fault release');
+    expect(linesOf(run)[0]).toBe('n1 had no use for n3’s late ReadIndex responses: no read was waiting any more.');
   });
 
   test('is one of dozens that have one sentence', async () => {

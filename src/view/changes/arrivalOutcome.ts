@@ -2,20 +2,31 @@
  * Derives what a member does with a message from its state just before the arrival. The trace has no row for an ignored message,
  * so these are Raft's own comparisons. `tests/view/messageOutcomes.test.ts` checks them against the decisions in the event log.
  */
-import type { FoldedMember } from '../fold/state.ts';
+import type { Fold, FoldedMember } from '../fold/state.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import type { ArrivalOutcome } from '../frame/messageOutcome.ts';
 import type { RaftTiming } from '../frame/timing.ts';
 
 /** @returns undefined if Raft may never see the message, because the receiver does not count its sender as a member */
-export function arrivalOutcomeOf(flight: Flight, receiver: FoldedMember, timing: RaftTiming): ArrivalOutcome | undefined {
+export function arrivalOutcomeOf(
+  flight: Flight,
+  receiver: FoldedMember,
+  timing: RaftTiming,
+  calls: Fold['calls'],
+): ArrivalOutcome | undefined {
   const { voters = [], votersOutgoing = [], learners = [] } = receiver.config ?? {};
   if (receiver.config !== undefined && ![...voters, ...votersOutgoing, ...learners].includes(flight.from)) return undefined;
   if (flight.term !== 0 && flight.term < receiver.term) return oldTermOutcome(flight.kind, timing);
+  if (flight.kind === 'readIndexAnswer' && !hasWaitingCall(calls, flight.to)) return 'noRead';
   // A pre-vote has the term that its candidate would campaign in.
   if (flight.term > receiver.term && flight.kind !== 'preVoteGranted') return 'handled';
   return OUTCOMES_IN_TERM[flight.kind]?.(flight, receiver) || 'handled';
+}
+
+/** Many kinds of request may ask for a read index, but a watch never does. */
+function hasWaitingCall(calls: Fold['calls'], receiver: number): boolean {
+  return [...calls.values()].some(({ member, state, kind }) => member === receiver && state === 'open' && kind !== 'watch');
 }
 
 /** etcd responds to an old leader only with PreVote or CheckQuorum. */

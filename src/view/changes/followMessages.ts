@@ -127,7 +127,7 @@ function followArrival(instant: Instant, message: FollowedMessage, fault: 'late'
   if (time < flight.arrivesAt) {
     const isLastInstant = time === flight.arrivesAt - 1;
     askAgainAt(instant, isLastInstant ? flight.arrivesAt : flight.arrivesAt - 1);
-    return isLastInstant ? { ...message, expected: arrivalOutcomeOf(flight, receiver, context.timing) } : message;
+    return isLastInstant ? { ...message, expected: arrivalOutcomeOf(flight, receiver, context.timing, fold.calls) } : message;
   }
   const isRequest = flight.kind === 'vote' || flight.kind === 'preVote';
   const refusal = fold.members[flight.from - 1]?.refusals.find(({ voter, at }) => isRequest && voter === flight.to && at === time);

@@ -50,6 +50,6 @@ export function mergeOutcomes(outcomes: readonly MessageOutcome[]): MessageOutco
     isSeveral: alike.length > 1,
     messages: firstOfLinks.flatMap(({ messages }) => messages).slice(0, MAX_MESSAGES),
     terms: alike.every(({ terms }) => deepEqual(terms, first.terms)) ? first.terms : undefined,
-    isMixed: alike.length < outcomes.length,
+    isMixed: first.fault !== 'lost' && alike.length < outcomes.length,
   };
 }

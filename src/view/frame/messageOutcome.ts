@@ -22,6 +22,8 @@ export const ARRIVAL_OUTCOMES = [
   'hearsLeader',
   /** The message was an AppendEntries without entries, or a rejection that the leader had moved past. */
   'nothingNew',
+  /** The message was a ReadIndex response, and every read at its receiver had ended. */
+  'noRead',
   'down',
   /** The message was sent to an earlier process of the receiver. */
   'restarted',
@@ -37,11 +39,11 @@ export const LOSS_OUTCOMES = [
   'retried',
   'campaignFailed',
   'resent',
-  /** The other members' votes or acknowledgements made a majority. */
+  /** The other members' votes made a majority. */
   'otherVotes',
-  'otherAcks',
-  /** The next message of the same kind arrived. */
+  /** The next message of the same kind arrived. It comes before `otherAcks`, whose majority it may have made. */
   'next',
+  'otherAcks',
   /** A later message brought the commit index. */
   'laterCommit',
   'notNeeded',
@@ -66,7 +68,7 @@ export type MessageOutcome = MessageFate & {
   readonly messages: readonly SettledMessage[];
   /** The term of the messages and that of their receivers, unless either differs among them. */
   readonly terms: { readonly message: number; readonly receiver: number } | undefined;
-  /** Further messages of the same fault had other outcomes. */
+  /** Further late or repeated messages of the same fault had other outcomes. */
   readonly isMixed: boolean;
   /** The fault stays in effect, and this is only its first outcome since the latest action. */
   readonly isRule: boolean;
