@@ -164,7 +164,7 @@ describe('a late message', () => {
     await enter('fault hold MsgAppResp 1>3', 0.1);
     await type('put a 1');
     await type('fault release');
-    expect(linesOf(run)[0]).toBe('n3 had committed the entries without waiting for some of n1’s late acknowledgements.');
+    expect(linesOf(run)[0]).toBe('n3 had committed the entry without waiting for n1’s late acknowledgement.');
   });
 
   test('is of no use after its read has timed out', async () => {

@@ -110,6 +110,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return 'Its client stopped waiting, and cannot know. An unanswered write can still take effect.';
     case 'wonVotes':
       return `${reason.leader} won ${reason.voters.length} of ${plural(reason.members, 'vote')}: ${list(reason.voters)}.`;
+    case 'queuedWhilePaused':
+      return 'Messages to a paused member wait, and it reads them when it resumes.';
     case 'resent':
       return reason.isSnapshot
         ? `The leader had compacted the missing entries, so it sent ${term('a snapshot', 'a copy of the store')}.`

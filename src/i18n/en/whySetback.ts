@@ -41,7 +41,7 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
 export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
   const request = isRead ? 'read' : 'write';
   const wait = election ? `for the election of ${name(election.leader)}` : leaderless && `until ${name(leaderless)} knew a leader`;
-  if (failedAttempts === undefined) return [`Before that, the ${request} waited ${wait}.`];
+  if (failedAttempts === undefined) return [`The ${request} also waited ${wait}.`];
   const { count, firstMember } = failedAttempts;
   const attempts = count === 1 ? `first attempt, at ${name(firstMember)},` : `first ${count} attempts`;
   return [`The client’s ${attempts} had failed, and ${wait ? `the ${request} waited ${wait}` : 'it tried again'}.`];

@@ -107,6 +107,8 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
       return '客户端已不再等待，无从得知结果。没收到响应的写入仍可能生效。';
     case 'wonVotes':
       return `${reason.leader} 得到了 ${reason.members} 票中的 ${reason.voters.length} 票，来自 ${list(reason.voters)}。`;
+    case 'queuedWhilePaused':
+      return '发给暂停节点的消息会排队，节点恢复后再逐条处理。';
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`

@@ -38,7 +38,7 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
 export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
   const event = election ? `${name(election.leader)} 当选` : leaderless && `${name(leaderless)} 得知谁是 Leader`;
   const wait = event && `这次${isRead ? '读取' : '写入'}一直等到 ${event}`;
-  if (failedAttempts === undefined) return [`在此之前，${wait}。`];
+  if (failedAttempts === undefined) return [`此外，${wait}。`];
   const { count, firstMember } = failedAttempts;
   const attempts = count === 1 ? `向 ${name(firstMember)} 发起的第一次尝试` : `的前 ${count} 次尝试都`;
   return [`客户端${attempts}失败了，${wait || '重试后才成功'}。`];

@@ -50,6 +50,7 @@ export function mergeOutcomes(outcomes: readonly MessageOutcome[]): MessageOutco
     isSeveral: alike.length > 1,
     messages: firstOfLinks.flatMap(({ messages }) => messages).slice(0, MAX_MESSAGES),
     terms: alike.every(({ terms }) => deepEqual(terms, first.terms)) ? first.terms : undefined,
-    isMixed: first.fault !== 'lost' && alike.length < outcomes.length,
+    // An acknowledgement that was counted before is only a repeat of another.
+    isMixed: first.fault !== 'lost' && outcomes.some(({ outcome }) => outcome !== first.outcome && outcome !== 'counted'),
   };
 }

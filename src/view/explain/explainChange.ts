@@ -53,10 +53,12 @@ const EXPLAINERS: { readonly [Type in FactChange['type']]: Explainer<FactChange 
   }),
   transferFailed: event(({ isTimedOut }, { leader }) => leader && (isTimedOut ? { type: 'transferTimeout' } : NO_REASON)),
   // A distant member catches up all the time, which is no news in an undisturbed cluster.
-  caughtUp: event(
-    ({ entries }, { frame }) =>
-      frame.lastFault && (entries === 0 ? NO_REASON : { type: 'resent', isSnapshot: entries === undefined }),
-  ),
+  caughtUp: event(({ entries }, { frame: { lastFault } }) => {
+    if (lastFault === undefined) return undefined;
+    if (entries === undefined) return { type: 'resent', isSnapshot: true };
+    if (lastFault.description.is === 'resume') return { type: 'queuedWhilePaused' };
+    return entries === 0 ? NO_REASON : { type: 'resent', isSnapshot: false };
+  }),
   watchEvents: event(({ isLate }, _, activity) => {
     if (activity?.type === 'watchReplayed') return { type: 'watchResumes' };
     return isLate ? { type: 'lateEvents' } : NO_REASON;

@@ -154,6 +154,7 @@ export type Rationale =
   | { readonly type: 'revoked'; readonly lease: string; readonly index: number }
   | { readonly type: 'wonVotes'; readonly leader: string; readonly voters: readonly string[]; readonly members: number }
   /** A member has caught up from the leader's log, or by a snapshot. */
+  | { readonly type: 'queuedWhilePaused' }
   | { readonly type: 'resent'; readonly isSnapshot: boolean }
   /** A later term has committed entries without this one. */
   | { readonly type: 'superseded'; readonly index: number; readonly term: number }

@@ -162,7 +162,7 @@ test('Why? tells of a write’s wait for its member to hear a leader, and for a 
   await act(2_500, { type: 'cut', cause: 'hand', links: LINKS.filter((link) => link.includes(1)) });
   await type(1, 'put a 1', 500);
   await act(500, { type: 'heal', cause: 'all', links: LINKS });
-  expect((await why())[0]).toContain('the write waited until n1 knew a leader');
+  expect((await why())[0]).toContain('The write also waited until n1 knew a leader');
   await act(20, { type: 'crash', member: 1 });
   await type(1, 'put a 2');
   await act(1_500, { type: 'restart', member: 1 });

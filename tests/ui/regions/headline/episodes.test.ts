@@ -202,6 +202,14 @@ test('a fault without an effect is stated, and a refused change of members has a
   expect(smallLine()).toMatchObject({ result: { type: 'failed', request: 'memberAdd', error: 'unhealthy cluster' } });
 });
 
+test('a member that resumes catches up from the messages that have waited', async () => {
+  const { enter, largeLine, smallLine } = openCluster(3);
+  await enter('fault pause 2');
+  await enter('put a 1', 0.4);
+  await enter('fault resume 2', 0.5);
+  expect([largeLine().type, smallLine().type]).toEqual(['caughtUp', 'queuedWhilePaused']);
+});
+
 test('a heal says who is back, and that the leader and the term are the same', async () => {
   const { enter, largeLine, latest, now } = openCluster(5);
   await enter('fault isolate 2', 8);
