@@ -207,7 +207,7 @@ describe('a read', () => {
     const { ask, act, label } = start();
     act(HOLD);
     expect(ask(put('color', 'blue'), 1, 5_100)).toBe(
-      'The put timed out, but it took effect. Its client cannot know that. We can see it at revision 5. Entry 16 was committed, but n1 had applied only up to 15.',
+      'The put timed out, but it took effect. Its client cannot know that. We can see it at revision 5. Entry 16 was committed, but n1 had not heard of that.',
     );
     expect([label(), label(true)]).toEqual(['timed out', 'timed out']);
     expect(ask(localGet('color'))).toBe(

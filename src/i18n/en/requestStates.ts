@@ -63,6 +63,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
         `Its entry ${state.index} of term ${state.term} can never be committed. etcd does not tell the client this.`,
       ];
     case 'committed':
+      if (state.isUnaware) return ['committed', `Entry ${state.index} ${is} committed, but ${member} ${has} not heard of that.`];
       return ['committed', `Entry ${state.index} ${is} committed, but ${member} ${has} applied only up to ${state.applied}.`];
     case 'readBlocked':
       return ['waits for a disk', `The read ${waits} at ${member}, which ${is} blocked ${term('in fsync', 'by its disk')}.`];

@@ -65,6 +65,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
         `对应的条目 ${state.index}（任期 ${state.term}）再也不会提交，而 etcd 不会通知客户端。`,
       ];
     case 'committed':
+      if (state.isUnaware) return ['已提交', `条目 ${state.index} 已提交，但 ${state.member} 还没有收到通知。`];
       return ['已提交', `条目 ${state.index} 已提交，但 ${state.member} 只应用到条目 ${state.applied}。`];
     case 'readBlocked':
       return ['等待磁盘', `读请求${isPast ? '当时在' : '要'}等 ${state.member} 完成${term(' fsync', '落盘')}。`];

@@ -64,7 +64,8 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
           member,
           leader: memberName(phase.leader),
         };
-      return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
+      if (applied >= call.index) return undefined;
+      return { type: 'committed', member, index: call.index, applied, isUnaware: endpoint.commitIndex < call.index };
     case 'readIndex':
       if (isInFaultySync(frame, endpoint)) return { type: 'readBlocked', member };
       return endpoint.leader === 0

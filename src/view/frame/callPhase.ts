@@ -55,5 +55,13 @@ export type RequestState =
   /** The entry that `leader` has appended can never be committed, and the client still waits. */
   | { readonly type: 'lost'; readonly member: string; readonly leader: string; readonly index: number; readonly term: number }
   /** The member has not applied the write's committed entry, or the index that ReadIndex gave the read. */
-  | { readonly type: 'committed' | 'readApply'; readonly member: string; readonly index: number; readonly applied: number }
+  /** `isUnaware` means that the member's own commit index is still below the entry. */
+  | {
+      readonly type: 'committed';
+      readonly member: string;
+      readonly index: number;
+      readonly applied: number;
+      readonly isUnaware: boolean;
+    }
+  | { readonly type: 'readApply'; readonly member: string; readonly index: number; readonly applied: number }
   | { readonly type: 'readIndex'; readonly member: string; readonly leader: string };
