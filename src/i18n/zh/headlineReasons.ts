@@ -108,7 +108,7 @@ export function why(reason: Exclude<Rationale, { type: 'result' | 'condition' | 
     case 'wonVotes':
       return `${reason.leader} 得到了 ${reason.members} 票中的 ${reason.voters.length} 票，来自 ${list(reason.voters)}。`;
     case 'queuedWhilePaused':
-      return '发给暂停节点的消息会排队，节点恢复后再逐条处理。';
+      return '节点挂起时，发给它的消息会排队，恢复后再逐条处理。';
     case 'resent':
       return reason.isSnapshot
         ? `缺少的条目已被 Leader 压缩，所以改为发送${term('快照', '完整的数据副本')}。`
