@@ -151,8 +151,8 @@ test('Why? tells of the attempts and the election that a read has waited for', a
 });
 
 test('Why? tells of the election that brought a commit, which a blocked leader could not report', async () => {
-  const { type, why } = open();
-  await type(1, 'fault disk 3 stall');
+  const { type, act, why } = open();
+  await act(100, { type: 'disk', member: 3, syncTime: 'stall' });
   await type(1, 'put a 1', 3_000);
   expect((await why())[0]).toMatch(/waited for the election of n\d/);
 });
