@@ -160,8 +160,11 @@ const sharedConfig = (): InlineConfig => ({
   build: { target: TARGET, reportCompressedSize: false },
 });
 
-/** The throwaway builds run in a plugin, so the bundler would warn of slow plugins at every `npm start`. */
-const QUIET = { checks: { bundlerTimings: false } };
+/**
+ * The bundler would give two warnings at every `npm start`: of slow plugins, because the throwaway builds run in one, and of
+ * modules that it cannot move between chunks, although `chunkGroups` assigns them.
+ */
+const QUIET = { checks: { bundlerTimings: false, ineffectiveChunkOptimization: false } };
 
 const notices = thirdPartyNotices();
 

@@ -3,7 +3,7 @@
  * each file. It also seeds fast-check, so that a property that fails once fails again; PROPERTY_SEED draws other cases.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, vi } from 'vitest';
 import { UNSTORED_CHANGES } from '../src/ui/persistence/storedRecord.ts';
 import { settleBackgroundWork } from './cleanup/backgroundWork.ts';

@@ -167,7 +167,7 @@ async function frames(browser: Browser, url: string): Promise<BenchFigure[]> {
           run.setSpeed(speed);
           run.play();
           const flights: number[] = [];
-          for (const end = performance.now() + lasts; performance.now() < end; ) {
+          for (const end = performance.now() + lasts; performance.now() < end;) {
             await new Promise((resolve) => setTimeout(resolve, 100));
             flights.push(run.frame().flights.length);
           }

@@ -43,7 +43,7 @@ export function* findLinks(source: string, maxLength: number): Generator<LinkTex
 function piecesAt(text: string, index: number, maxLength: number): readonly string[] {
   const pieces: string[] = [];
   PIECE.lastIndex = index;
-  for (let remaining = maxLength; remaining > 0; ) {
+  for (let remaining = maxLength; remaining > 0;) {
     const word = PIECE.exec(text)?.[1]?.slice(0, remaining) ?? '';
     const [piece = ''] = word.split(DASHES, 1);
     if (piece !== '') pieces.push(piece);

@@ -245,8 +245,7 @@ export function writeDocument(content: Assignment | Submission): Json {
 }
 
 type ReadError =
-  | FormatError
-  | Extract<DocumentError, { readonly code: 'run' | 'invalidLesson' | 'newerGenerator' | 'manyExercises' }>;
+  FormatError | Extract<DocumentError, { readonly code: 'run' | 'invalidLesson' | 'newerGenerator' | 'manyExercises' }>;
 
 /** @returns the document, and the unknown fields that were ignored */
 export function readDocument(

@@ -95,7 +95,7 @@ function* withTimeLimits(
   replay: Generator<number, ChallengeVerdict>,
   grantedMs: number,
 ): Generator<number, { readonly verdict: ChallengeVerdict; readonly limitMs: number }> {
-  for (let rows = 0; ; ) {
+  for (let rows = 0; ;) {
     const limitMs = grantedMs + BASE_TIME_MS + rows * TIME_PER_ROW_MS;
     yield limitMs;
     const step = replay.next();

@@ -117,7 +117,7 @@ function mix(boxes: Int32Array, word: number): number {
 /** Reads `count` big-endian 32-bit words, cycling through the bytes. */
 function wordsOf(bytes: Bytes, count: number): number[] {
   const words: number[] = [];
-  for (let at = 0; words.length < count; ) {
+  for (let at = 0; words.length < count;) {
     let word = 0;
     for (let i = 0; i < 4; i++, at++) word = (word << 8) | bytes.charCodeAt(at % bytes.length);
     words.push(word);

@@ -96,7 +96,7 @@ function sequenceSize(lead: number): number {
 export function utf8Decode(bytes: Bytes): string {
   if (isAscii(bytes)) return bytes;
   const out = new StringBuilder();
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const { code, size } = decodeRune(bytes, i);
     if (code >= 0x10000) {
       out.add(0xd7c0 + (code >> 10));
@@ -169,7 +169,7 @@ export function keyText(key: Bytes): string {
   const text = utf8Decode(escaped);
   if (!text.includes('\ufffd')) return text;
   const parts: string[] = [];
-  for (let at = 0; at < escaped.length; ) {
+  for (let at = 0; at < escaped.length;) {
     const { code, size } = decodeRune(escaped, at);
     parts.push(code < 0 ? hexEscape(escaped.charAt(at)) : String.fromCodePoint(code));
     at += size;

@@ -87,7 +87,7 @@ export function chunkSlice<T>(list: Chunks<T>, from: number, to: number): T[] {
     to,
   });
   const out: T[] = [];
-  for (let position = from; position < to; ) {
+  for (let position = from; position < to;) {
     const offset = position % CHUNK_SIZE;
     const chunk = list.chunks[Math.floor(position / CHUNK_SIZE) - list.firstChunk] as T[]; // inside [start, end)
     const stop = Math.min(CHUNK_SIZE, offset + to - position);

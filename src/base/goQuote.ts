@@ -22,7 +22,7 @@ const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
  */
 export function quoteGo(bytes: Bytes, quote: '"' | "'" = '"'): string {
   let out = quote as string; // widened from the literal type
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const { code, size } = decodeRune(bytes, at);
     if (code < 0) out += `\\x${paddedHex(bytes.charCodeAt(at), 2)}`;
     else if (code === quote.charCodeAt(0)) out += `\\${quote}`;

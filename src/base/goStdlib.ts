@@ -13,7 +13,7 @@ const JSON_ESCAPES: Readonly<Record<number, string>> = { 8: '\\b', 9: '\\t', 10:
  */
 export function goJsonString(text: Bytes): Bytes {
   let out = '"';
-  for (let i = 0; i < text.length; ) {
+  for (let i = 0; i < text.length;) {
     const { code, size } = decodeRune(text, i);
     if (code < 0) out += '\\ufffd';
     else if (code === 0x22 || code === 0x5c) out += `\\${text.charAt(i)}`;

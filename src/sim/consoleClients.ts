@@ -44,8 +44,7 @@ interface AttemptFailure {
 type ResponseNotification = Extract<ClientNotification, { type: 'message' | 'end' }>;
 
 type StreamEvent =
-  | { readonly type: 'message'; readonly response: StreamResponse }
-  | { readonly type: 'end'; readonly error: ApiError | undefined };
+  { readonly type: 'message'; readonly response: StreamResponse } | { readonly type: 'end'; readonly error: ApiError | undefined };
 
 interface Handle {
   /** The call's number in the run; undefined if no call was made. */

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { collect } from '../../src/assignments/index.ts';
 import { type Input, readInputs } from '../../src/assignments/inputs/index.ts';
@@ -294,7 +294,7 @@ describe('random inputs', () => {
   }
 
   it('are each graded or named', async () => {
-    const property = fc.asyncProperty(trees(3), async (tree) => {
+    const property = fc.property(trees(3), async (tree) => {
       const { file, students, leaves } = build(tree);
       const { accepted, rejected, skipped } = collect(ASSIGNMENT, await readInputs([input(file)]));
       expect(accepted.map(({ submission }) => submission.name)).toEqual(students);
@@ -305,7 +305,7 @@ describe('random inputs', () => {
 
   it('are still answered after random damage', async () => {
     const edits = fc.array(fc.tuple(fc.nat(), fc.nat(40), fc.string({ unit: 'binary-ascii' })), { minLength: 1, maxLength: 4 });
-    const property = fc.asyncProperty(trees(2), edits, async (tree, changes) => {
+    const property = fc.property(trees(2), edits, async (tree, changes) => {
       const file = changes.reduce((bytes, [place, removed, added]) => {
         const at = place % (bytes.length + 1);
         // An odd count overwrites, which keeps the offsets of an archive.

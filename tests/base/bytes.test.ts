@@ -1,5 +1,5 @@
 // Compares the UTF-8 and base64 codecs with Node's on arbitrary input. The engine cannot use TextEncoder.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   base64Decode,
@@ -24,8 +24,8 @@ const anyText = fc.oneof(
 const anyBytes = fc.uint8Array().map((bytes) => Buffer.from(bytes).toString('latin1'));
 
 describe('UTF-8', () => {
-  it('encodes as TextEncoder does', { tags: 'long' }, () => {
-    fc.assert(
+  it('encodes as TextEncoder does', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(utf8Encode(text)).toBe(Buffer.from(new TextEncoder().encode(text)).toString('latin1'));
       }),
@@ -33,8 +33,8 @@ describe('UTF-8', () => {
     );
   });
 
-  it('decodes what it has encoded', () => {
-    fc.assert(
+  it('decodes what it has encoded', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(utf8Decode(utf8Encode(text))).toBe(Buffer.from(text).toString());
       }),
@@ -42,7 +42,7 @@ describe('UTF-8', () => {
     );
   });
 
-  it('accepts exactly the bytes that a strict decoder accepts', { tags: 'long' }, () => {
+  it('accepts exactly the bytes that a strict decoder accepts', { tags: 'long' }, async () => {
     const strict = (bytes: string) => {
       try {
         return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(Buffer.from(bytes, 'latin1'));
@@ -72,7 +72,7 @@ describe('UTF-8', () => {
       '\xe4\xb8',
     ];
     const near = fc.array(fc.constantFrom(...edges, ...farEdges, 'a')).map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(near, anyBytes), (bytes) => {
         const text = strict(bytes);
         if (text !== undefined) expect(utf8Decode(bytes)).toBe(text);
@@ -96,10 +96,10 @@ describe('UTF-8', () => {
     expect(decodeRune(utf8Encode('👑'), 1)).toEqual({ code: -1, size: 1 });
   });
 
-  it('keeps the order of code points, which code units do not', () => {
+  it('keeps the order of code points, which code units do not', async () => {
     expect(byText('\uffee', '\u{10000}')).toBe(1);
     expect(byText(utf8Encode('\uffee'), utf8Encode('\u{10000}'))).toBe(-1);
-    fc.assert(
+    await fc.assert(
       fc.property(anyBytes, anyBytes, (a, b) => {
         expect(byText(a, b)).toBe(Buffer.compare(Buffer.from(a, 'latin1'), Buffer.from(b, 'latin1')));
       }),
@@ -108,9 +108,9 @@ describe('UTF-8', () => {
 });
 
 describe('text for display', () => {
-  it('has no control characters', () => {
+  it('has no control characters', async () => {
     expect(replaceControlChars('a\tb\n\u0085c 键')).toBe('a·b··c 键');
-    fc.assert(
+    await fc.assert(
       fc.property(
         anyText,
         (text) => replaceControlChars(text).length === text.length && !/\p{Cc}/u.test(replaceControlChars(text)),
@@ -122,16 +122,16 @@ describe('text for display', () => {
     expect([utf8Encode(''), '\0', utf8Encode('键'), 'a\0'].map(readableKey)).toEqual(['""', '""', '键', 'a\\x00']);
   });
 
-  it('gives each key a text of its own', () => {
+  it('gives each key a text of its own', async () => {
     expect(['\xff', 'a\\b', '\\xff', utf8Encode('键\ufffd')].map(keyText)).toEqual(['\\xff', 'a\\b', '\\x5cxff', '键\ufffd']);
     const anyKey = fc.array(fc.constantFrom('\\', 'x', '5c', 'ff', '\xff', '\xe9', '\x94', '\xae', '\xef\xbf\xbd'));
-    fc.assert(fc.property(anyKey, (parts) => keyBytes(keyText(parts.join(''))) === parts.join('')));
+    await fc.assert(fc.property(anyKey, (parts) => keyBytes(keyText(parts.join(''))) === parts.join('')));
   });
 });
 
 describe('base64', () => {
-  it('encodes as Buffer does', () => {
-    fc.assert(
+  it('encodes as Buffer does', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         expect(base64Encode(bytes)).toBe(Buffer.from(bytes, 'latin1').toString('base64'));
       }),

@@ -1,5 +1,5 @@
 // Model-based tests of the chunked list: random operations on a list and its clones, each compared with its own plain array.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Chunks,
@@ -43,7 +43,7 @@ function check({ list, model }: Pair): void {
 }
 
 describe('a chunked list', () => {
-  it('behaves like a plain array, and so do its clones, under any sequence of operations', { tags: 'long' }, () => {
+  it('behaves like a plain array, and so do its clones, under any sequence of operations', { tags: 'long' }, async () => {
     let serial = 0;
     const run = (start: number, operations: readonly Operation[]): void => {
       const pairs: Pair[] = [{ list: createChunks<number>(start), model: { start, items: [] } }];
@@ -71,7 +71,7 @@ describe('a chunked list', () => {
         for (const each of pairs) check(each);
       }
     };
-    fc.assert(fc.property(fc.nat(600), fc.array(operation, { maxLength: 25 }), run), { numRuns: scaled(150) });
+    await fc.assert(fc.property(fc.nat(600), fc.array(operation, { maxLength: 25 }), run), { numRuns: scaled(150) });
   });
 
   it('shares every chunk with its copy, and copies only the one it changes', () => {

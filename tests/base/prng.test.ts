@@ -1,5 +1,5 @@
 // Tests that the seeded streams are stable, independent, within range and unbiased.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { below, between, chance, clonePrng, createPrng, next, type Prng, pick } from '../../src/base/index.ts';
 
@@ -27,8 +27,8 @@ function referenceDraw(state: Prng, count: number): number[] {
 }
 
 describe('a stream', () => {
-  it('is sfc32', () => {
-    fc.assert(
+  it('is sfc32', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), fc.string(), (seed, stream) => {
         const prng = createPrng(seed, stream);
         const expected = referenceDraw(prng, 50);
@@ -75,9 +75,9 @@ describe('a stream', () => {
 });
 
 describe('a range', () => {
-  it('contains every draw', () => {
+  it('contains every draw', async () => {
     const bounds = fc.oneof(fc.integer({ min: 1, max: 2 ** 32 }), fc.constantFrom(1, 2, 3, 2 ** 31 + 1, 2 ** 32 - 1, 2 ** 32));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), bounds, (seed, bound) => {
         const prng = createPrng(seed, 'range');
         for (let i = 0; i < 20; i++) {

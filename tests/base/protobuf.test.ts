@@ -1,5 +1,5 @@
 /** Tests the sizes and round trips of protobuf varints. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64, varint64Size, varintSize } from '../../src/base/index.ts';
 import { scaled } from '../scale.ts';
@@ -19,9 +19,9 @@ test.each([
   expect(varint64Size(toId64(BigInt.asUintN(64, BigInt(value))))).toBe(bytes);
 });
 
-test('varints round-trip and have the computed size', { tags: 'long' }, () => {
+test('varints round-trip and have the computed size', { tags: 'long' }, async () => {
   const bits = fc.nat(63).chain((topBit) => fc.bigInt({ min: 1n, max: 2n ** BigInt(topBit + 1) - 1n }));
-  fc.assert(
+  await fc.assert(
     fc.property(bits, (value) => {
       const id = toId64(value);
       const written = varintField(1, id);

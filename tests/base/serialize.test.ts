@@ -1,5 +1,5 @@
 /** Round-trip tests of binary serialization: values, order and shared references are preserved. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
 
@@ -19,8 +19,8 @@ const plain = fc.letrec((tie) => ({
   ),
 })).value;
 
-test('any plain data round-trips, with roots read in any order', { tags: 'long' }, () => {
-  fc.assert(
+test('any plain data round-trips, with roots read in any order', { tags: 'long' }, async () => {
+  await fc.assert(
     fc.property(fc.array(plain), fc.nat(), (roots, first) => {
       const read = unpack(structuredClone(pack([...roots, roots])));
       const order = roots.map((_, i) => (i + first) % roots.length);

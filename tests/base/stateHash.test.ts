@@ -1,5 +1,5 @@
 // Tests that digests are equal for equal data, however it was built, and differ for different data.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHash, digestOf, hashDigest, hashNumber, hashText } from '../../src/base/index.ts';
 import { scaled } from '../scale.ts';
@@ -44,17 +44,17 @@ function canonicalText(value: unknown): string {
 }
 
 describe('a digest', () => {
-  it('does not depend on the order in which fields were set', () => {
-    fc.assert(
+  it('does not depend on the order in which fields were set', async () => {
+    await fc.assert(
       fc.property(data, (value) => {
         expect(digestOf(reversed(value))).toBe(digestOf(value));
       }),
     );
   });
 
-  it('differs for any two values that differ', { tags: 'long' }, () => {
+  it('differs for any two values that differ', { tags: 'long' }, async () => {
     const seen = new Map<string, string>();
-    fc.assert(
+    await fc.assert(
       fc.property(data, (value) => {
         const digest = digestOf(value);
         const canonical = canonicalText(value);

@@ -1,5 +1,5 @@
 // Tests assertions, results, comparators and 64-bit ids.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   AssertionError,
@@ -51,16 +51,16 @@ it('comparators are total and ignore the locale', () => {
 });
 
 describe('a 64-bit id', () => {
-  it('sorts as its number does', () => {
-    fc.assert(
+  it('sorts as its number does', async () => {
+    await fc.assert(
       fc.property(uint64, uint64, (a, b) => {
         expect(byText(toId64(a), toId64(b))).toBe(a < b ? -1 : a > b ? 1 : 0);
       }),
     );
   });
 
-  it('is printed in hex without padding, and in decimal', () => {
-    fc.assert(
+  it('is printed in hex without padding, and in decimal', async () => {
+    await fc.assert(
       fc.property(uint64, (value) => {
         expect(formatHex(toId64(value))).toBe(value.toString(16));
         expect(formatDecimal(toId64(value))).toBe(value.toString());

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/cli/shared/parseArguments.ts';
 import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
@@ -267,7 +267,7 @@ describe('a broken file', () => {
     expect(() => readSession(path)).toThrow(`${path}${message}`);
   });
 
-  test('is reported in one line, however it is broken', { tags: 'long' }, () => {
+  test('is reported in one line, however it is broken', { tags: 'long' }, async () => {
     const good = JSON.stringify({
       members: 1,
       steps: [
@@ -300,7 +300,7 @@ describe('a broken file', () => {
       fc.array(fc.string()),
       fc.object(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), unusual, (which, value) => {
         // Replaces one value in the file.
         const places: [Record<string, unknown>, string][] = [];

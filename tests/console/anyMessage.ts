@@ -1,5 +1,5 @@
 /** Generates arbitrary etcd messages from their descriptors in `src/engine/server/codec/messages.ts`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { toId64, utf8Encode } from '../../src/base/index.ts';
 import { messageOf, type ProtoMessage, type ResolvedField } from '../../src/engine/server/codec/descriptor.ts';
 

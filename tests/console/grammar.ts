@@ -2,7 +2,7 @@
  * fast-check generators for valid and malformed console input: every command and flag in every quoting style, input for txn and
  * watch, curl, and simple shell syntax.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { quoteWord } from '../../src/console/index.ts';
 import { type CommandSpec, GLOBAL_FLAGS, ROOT } from '../../src/console/parse/commandTable.ts';
 

@@ -1,6 +1,6 @@
 // Tests the protobuf codec: bytes from a real etcdctl round-trip, and arbitrary input is decoded or rejected without throwing.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexEncode, toId64, ZERO_ID } from '../../src/base/index.ts';
 import { decode } from '../../src/engine/server/codec/decode.ts';
@@ -32,9 +32,9 @@ test('bytes printed by etcdctl round-trip', () => {
   }
 });
 
-test('every message round-trips and has the computed size', { tags: 'long' }, () => {
+test('every message round-trips and has the computed size', { tags: 'long' }, async () => {
   const types: ProtoMessage[] = [WatchRequest, ...Object.values(REQUESTS), ...Object.values(RESPONSES)];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...types).chain((type) => anyMessage(type, 3).map((value) => ({ type, value }))),
       ({ type, value }) => {
@@ -72,12 +72,12 @@ test('reads packed and unpacked lists, and skips unknown fields', () => {
   expect(decode(WatchRequest, create('\xf8\x01\x05\x2a\x02\x00\x01\xfd\x01abcd'))).toMatchObject(wanted);
 });
 
-test('truncated or invalid input is rejected without throwing', () => {
+test('truncated or invalid input is rejected without throwing', async () => {
   expect(decode(REQUESTS.leaseGrant, '\x08')).toEqual({ ok: false, error: 'unexpected EOF' });
   expect(decode(REQUESTS.txn, '\x0a\x05ab')).toEqual({ ok: false, error: 'unexpected EOF' });
   expect(decode(REQUESTS.leaseGrant, '\x0a\x00')).toEqual({ ok: false, error: 'proto: wrong wireType = 2 for field TTL' });
   expect(decode(REQUESTS.leaseGrant, '\x7f')).toEqual({ ok: false, error: 'proto: illegal wireType 7' });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),
       fc.constantFrom<ProtoMessage[]>(REQUESTS.txn, WatchRequest, RESPONSES.txn),

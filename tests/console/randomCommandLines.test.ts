@@ -10,7 +10,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type ConsoleTarget,
@@ -188,11 +188,11 @@ function isJson(text: string): boolean {
   }
 }
 
-test(`${LINES} lines at the prompt`, () => {
+test(`${LINES} lines at the prompt`, async () => {
   let failed = 0;
   let succeeded = 0;
   let interrupted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(SESSION, (session) => {
       const model = createModelEtcd('ecd84297f868e01a', 'http://127.0.0.1:2379');
       const { target, newLine } = flakyTarget(model, session);

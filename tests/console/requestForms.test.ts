@@ -1,5 +1,5 @@
 /** Each form of a request reads back as that request. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readableBytes, toId64, utf8Encode } from '../../src/base/index.ts';
 import { decodeProtoJson } from '../../src/console/gateway/protoJson.ts';
@@ -50,7 +50,7 @@ it.each([
   expect(requestForms(requestOf(command), []).etcdctl).toBe(command);
 });
 
-it('parses the etcdctl line of any read, write or transaction back to that request', { tags: 'long' }, () => {
+it('parses the etcdctl line of any read, write or transaction back to that request', { tags: 'long' }, async () => {
   const text = fc.constantFrom('', 'a', 'b', 'a b', '-k', "it's", '"$x" \\', '#', 'EOF', '颜色').map(utf8Encode);
   const range = { key: text, rangeEnd: fc.oneof(text, fc.constantFrom('', '\0')) };
   const flag = fc.boolean();
@@ -80,7 +80,7 @@ it('parses the etcdctl line of any read, write or transaction back to that reque
     fc.record({ type: fc.constant('txn'), compare: few(compare), success: few(operation), failure: few(operation) }),
     fc.record({ type: fc.constant('leaseRevoke'), id: lease }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       const command = requestForms(request, []).etcdctl;
       fc.pre(command !== undefined);
@@ -90,9 +90,9 @@ it('parses the etcdctl line of any read, write or transaction back to that reque
   );
 });
 
-it('decodes the gRPC bytes and the JSON of any request to that request', { tags: 'long' }, () => {
+it('decodes the gRPC bytes and the JSON of any request to that request', { tags: 'long' }, async () => {
   const anyRequest = fc.oneof(...[...new Set(UNARY_METHODS.values())].map((type) => anyMessage<UnaryRequest>(REQUESTS[type], 3)));
-  fc.assert(
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       const { json, grpc, hidesPassword } = requestForms(request, ['http://n2:2379']);
       const type = UNARY_METHODS.get(json?.path.slice('/v3'.length) ?? '');

@@ -1,6 +1,6 @@
 /** The txn form's command sends the form's request, at the prompt and in a real bash. A sketch fills the form. */
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { prefixEnd, ZERO_ID } from '../../src/base/index.ts';
 import {
@@ -101,7 +101,7 @@ const refusingTarget = () => stubTarget(() => ({ ok: false, error: { code: 'perm
 it('sends exactly the form’s request, also when it is recalled', { tags: 'long' }, async () => {
   const scripts = createScripts();
   await fc.assert(
-    fc.asyncProperty(anyDraft, async (draft) => {
+    fc.property(anyDraft, async (draft) => {
       const target = refusingTarget();
       const shell = createShell(target, ['n1:2379'], { scripts }, () => {});
       const enter = async (text: string) => {
@@ -118,8 +118,8 @@ it('sends exactly the form’s request, also when it is recalled', { tags: 'long
   );
 });
 
-it('sends the same request from a real bash', () => {
-  const drafts = fc.sample(anyDraft, scaled(100));
+it('sends the same request from a real bash', async () => {
+  const drafts = await fc.sample(anyDraft, { numRuns: scaled(100) });
   const standIn = String.raw`etcdctl() { IFS= read -rd '' input; printf '%s\0' "$input"; }`;
   const { stdout } = spawnSync('bash', { input: `${[standIn, ...drafts.map(commandOf)].join('\n')}\n`, encoding: 'utf8' });
   const target = refusingTarget();

@@ -8,7 +8,7 @@ export async function settledView(rowSelector: string): Promise<{ id: string; te
   let box = rowsNow()[0]?.parentElement;
   while (box && getComputedStyle(box).overflowY !== 'auto') box = box.parentElement;
   if (!box) throw new Error(`${rowSelector} is in no scrolling box`);
-  for (let stillFrames = 0; stillFrames < 6; ) {
+  for (let stillFrames = 0; stillFrames < 6;) {
     const before = box.scrollTop;
     await new Promise(requestAnimationFrame);
     stillFrames = box.scrollTop === before ? stillFrames + 1 : 0;

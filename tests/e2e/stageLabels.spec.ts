@@ -131,7 +131,7 @@ for (const [index, { presentation, sizes }] of WINDOWS.entries())
         await ready(page);
         await inPage(page, async (run) => {
           const isMoving = () => run.frame().flights.some(({ arrivesAt, lostAt }) => (lostAt ?? arrivesAt) > run.live());
-          for (const end = run.live() + 2e6; !isMoving() && run.live() < end; ) await run.advanceTo(run.live() + 4_000);
+          for (const end = run.live() + 2e6; !isMoving() && run.live() < end;) await run.advanceTo(run.live() + 4_000);
         });
         const running = await inPage(page, (run) => run.frame().members.filter(({ health }) => health === 'up').length);
         for (const [width, height] of sizes) {

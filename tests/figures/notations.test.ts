@@ -1,5 +1,5 @@
 /** Random figures in random notations: they read back the same, and extra rows never change what is read. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseFigure, type Terms } from '../../src/figures/index.ts';
 import { scaled } from '../scale.ts';
@@ -43,8 +43,8 @@ const figures = fc.tuple(rows, fc.boolean()).map(([rows, hasNames]) => ({
   lines: rows.map(({ log, name, entries }, i) => `${hasNames ? name(i + 1) : ''}${entries(log)}`),
 }));
 
-it('reads a figure in any mix of notations', () => {
-  fc.assert(
+it('reads a figure in any mix of notations', async () => {
+  await fc.assert(
     fc.property(figures, fc.constantFrom('\n', '\r\n', '/', ' / '), ({ logs, lines }, separator) => {
       expect(parseFigure(lines.join(separator))).toMatchObject({ ok: true, value: { logs } });
     }),
@@ -52,9 +52,9 @@ it('reads a figure in any mix of notations', () => {
   );
 });
 
-it('reads the same logs, or refuses, if a title, rule or labelled heading is added', () => {
+it('reads the same logs, or refuses, if a title, rule or labelled heading is added', async () => {
   const outcomes = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(figures, fc.constantFrom(...EXTRA_ROWS), fc.nat(), ({ logs, lines }, extra, position) => {
       // Among members with letters, `(c)` is an empty log.
       fc.pre(extra !== '(c)' || !lines.some((line) => /^\([a-i]\)/.test(line)));

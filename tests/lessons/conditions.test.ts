@@ -1,5 +1,5 @@
 /** Parsing, type checking and evaluation of lesson conditions, on a hand-built frame. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CLUSTER_FUNCTIONS, compileCondition, compileGoal, describeActual, environmentOf, holds } from '../../src/lessons/index.ts';
 import { scaled } from '../scale.ts';
@@ -138,7 +138,7 @@ it('evaluates a goal for the page', () => {
   expect(goals.map((goal) => goal.ok && holds(goal.value, environmentOf(observation)))).toEqual([true, false, false]);
 });
 
-it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', { tags: 'long' }, () => {
+it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', { tags: 'long' }, async () => {
   const atom = fc.constantFrom(
     ...'n1 n3 n7 n 0 2 1.5 5s x "a" leader stop true leader() since() term(n1) role(n) kv(n1,x)'.split(' '),
   );
@@ -166,6 +166,6 @@ it('fuzz: any text is rejected at a position inside it, or evaluates without an 
     const hasValue = !describeActual(negated.value, facts).startsWith('no value');
     return Number(holds(negated.value, facts)) + Number(holds(condition.value, facts)) === Number(hasValue);
   });
-  fc.assert(property, { numRuns: scaled(1_000) });
+  await fc.assert(property, { numRuns: scaled(1_000) });
   expect(Math.min(counts.accepted, counts.rejected)).toBeGreaterThan(10);
 });

@@ -146,7 +146,7 @@ describe.each(CASES)('%s', (_, rules, script, expected) => {
     const prng = createPrng(1, 'steps');
     for (const maxStep of [20_000, 5 * SECOND]) {
       const judge = new Judge(challenge, page.recording());
-      for (let until = START; judge.verdict === undefined && until < page.live(); ) {
+      for (let until = START; judge.verdict === undefined && until < page.live();) {
         until = Math.min(page.live(), until + 1 + below(prng, maxStep));
         judge.advance(
           journal.filter(({ at }) => at < until),

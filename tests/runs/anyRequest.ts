@@ -2,7 +2,7 @@
  * Arbitrary API requests. They are derived from the API's types and not from the format, so a field that the format lacks is
  * caught.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { AlarmType, ApiRequest, Compare, Permission, TxnOperation } from '../../src/engine/server/index.ts';
 

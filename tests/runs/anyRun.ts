@@ -1,5 +1,5 @@
 /** Arbitrary valid runs, with times in microseconds. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type ConsoleLine, type Mark, type MarkText, type SavedRun, TOPICS } from '../../src/runs/index.ts';
 import {
   type Action,

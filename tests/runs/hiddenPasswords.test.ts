@@ -1,5 +1,5 @@
 /** Which passwords an export replaces, and that the run then has the same results. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert, utf8Encode } from '../../src/base/index.ts';
 import { captureState, encodeSnapshotFile } from '../../src/engine/server/index.ts';
@@ -44,7 +44,7 @@ test('equal passwords get equal stand-ins, in requests and in the credentials of
   expect(replaceHiddenPasswords(run)).toEqual({ run, standIns, exposedUsers: [] });
 });
 
-test('every login has the same outcome', { tags: 'long' }, () => {
+test('every login has the same outcome', { tags: 'long' }, async () => {
   const name = fc.constantFrom('root', 'bob');
   const password = fc.constantFrom('one', 'two', 'shown', '', 'stand-in-1', 'stand-in-2', 'x'.repeat(73));
   const steps = (verb: typeof add) =>
@@ -52,7 +52,7 @@ test('every login has the same outcome', { tags: 'long' }, () => {
       fc.tuple(name, password).map((args) => verb(...args)),
       { minLength: 2, maxLength: 5 },
     );
-  fc.assert(
+  await fc.assert(
     fc.property(steps(add), steps(passwd), steps(logIn), (added, changed, logins) => {
       const run = runOf([...added, ...changed, add('root', 'one'), ...ENABLE_AUTH, ...logins], ['get a --user bob:shown']);
       expect(passwordsOf(exported(run)).join()).not.toMatch(/one|two|xx/);

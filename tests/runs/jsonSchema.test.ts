@@ -3,7 +3,7 @@
  * rejects. `npx vitest run tests/runs/jsonSchema.test.ts -u` regenerates the file in `public/`.
  */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { below, createPrng, type Prng, utf8Decode, utf8Encode } from '../../src/base/index.ts';
 import { type Problem, readRunFile, runSchema, writeRunFile } from '../../src/runs/index.ts';
@@ -33,7 +33,9 @@ it('takes what is written', () => fc.assert(written, { numRuns: scaled(3) }));
 it('takes all that is written', { tags: 'long' }, () => fc.assert(written, { numRuns: scaled(150) }));
 
 it('refuses what is refused', () => checkMutations([longDemo(1, 10)], 20));
-it('refuses all that is refused', { tags: 'long' }, () => checkMutations(fc.sample(anyRun, { numRuns: scaled(100) }), 1_000));
+it('refuses all that is refused', { tags: 'long' }, async () =>
+  checkMutations(await fc.sample(anyRun, { numRuns: scaled(100) }), 1_000),
+);
 
 function checkMutations(runs: readonly Parameters<typeof writeRunFile>[0][], count: number): void {
   const files = runs.map((run) => utf8Decode(writeRunFile(run)));

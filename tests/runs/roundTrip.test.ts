@@ -1,5 +1,5 @@
 /** Any run round-trips through a file and a link, and replays identically. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeSnapshotFile } from '../../src/engine/server/index.ts';
 import { decodeRunLink, encodeRunLink, readRunFile, type SavedRun, writeRunFile } from '../../src/runs/index.ts';
@@ -26,12 +26,12 @@ const sameRun = fc.property(anyRun, (run) => {
 
 it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { numRuns: scaled(25) }));
 
-it('plays as it did', { tags: 'long' }, () => {
+it('plays as it did', { tags: 'long' }, async () => {
   const samePlay = fc.property(anyRun, (run) => {
     const until = Math.min(run.end, 20 * SECOND);
     expect(play(roundTrip(run), until)).toEqual(play(run, until));
   });
-  fc.assert(samePlay, { numRuns: scaled(4) });
+  await fc.assert(samePlay, { numRuns: scaled(4) });
 });
 
 describe('a run that begins with a snapshot', () => {

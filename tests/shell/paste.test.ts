@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../scale.ts';
 import { openPrompt, readTutorial } from './support.ts';
@@ -405,7 +405,7 @@ describe('refused pastes', () => {
     const prompt = openPrompt();
     const validLines = fc.array(fc.constantFrom(...good), { maxLength: 4 });
     await fc.assert(
-      fc.asyncProperty(validLines, fc.constantFrom(...bad), validLines, async (before, fault, after) => {
+      fc.property(validLines, fc.constantFrom(...bad), validLines, async (before, fault, after) => {
         const entered = await prompt.paste([...before, fault, ...after].join('\n'));
         expect(entered.map(({ exit }) => exit)).toEqual([2]);
         expect(await prompt.store()).toEqual({});

@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
 import { initialSizeOf, runChurn } from '../../src/cli/sim/membershipChurn.ts';
@@ -33,8 +33,8 @@ function roundTrip(run: InlineRun, hasFullJournal: boolean): InlineRun {
   return deserializeCluster(read(0) as SerializedCluster, scenario, hasFullJournal ? journal : journal.slice(done));
 }
 
-test('continues as if it had never stopped', () => {
-  fc.assert(
+test('continues as if it had never stopped', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(10_000),
       fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 4 }),

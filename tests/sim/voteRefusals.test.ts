@@ -110,7 +110,7 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   const [candidate = 0, other = 0] = followersOf(cluster);
   // Shortly before the next heartbeat.
   const heartbeats = () => cluster.rows.filter((row) => row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat).length;
-  for (const before = heartbeats(); heartbeats() === before; ) pass(cluster, MILLISECOND);
+  for (const before = heartbeats(); heartbeats() === before;) pass(cluster, MILLISECOND);
   pass(cluster, 80 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: [candidate] });
   const hasLeader = () => frameOf(cluster).members[candidate - 1]?.leader !== 0;

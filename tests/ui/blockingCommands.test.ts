@@ -25,7 +25,7 @@ function openConsoles() {
   const run = openInlineRun({ ...freshScenario(3, 7), electionTimeouts: { 1: [19], 2: [19], 3: [10] } }, [], 2 * SECOND);
   const store = consolesOf(run, 3);
   const wait = async (seconds: number) => {
-    for (const end = run.live() + seconds * SECOND; run.live() < end; ) await run.advanceTo(run.live() + SECOND / 50);
+    for (const end = run.live() + seconds * SECOND; run.live() < end;) await run.advanceTo(run.live() + SECOND / 50);
   };
   return {
     run,

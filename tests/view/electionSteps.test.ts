@@ -22,7 +22,7 @@ function stepsAfterCrash(members: number, preVote: boolean, seed: number): Playb
   pass(cluster, 2.2 * SECOND);
   const log = eventLogOf(historyOf(cluster));
   const steps: PlaybackStep[] = [];
-  for (let after = crashedAt - 1; !steps.some(isWon); ) {
+  for (let after = crashedAt - 1; !steps.some(isWon);) {
     const step = nextStep(log, after, cluster.run.kernel.now);
     if (step === undefined) break;
     steps.push(step);

@@ -1,5 +1,5 @@
 /** `Frame.faults` agrees with the simulation, undo restores it, and every action has its texts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ENGLISH, formatAction, formatHeadline } from '../../src/i18n/index.ts';
 import { advanceInline, createInlineRun, type Fault, freshScenario, MILLISECOND, packRows } from '../../src/sim/index.ts';
@@ -59,13 +59,13 @@ test('a member is paused until it resumes or crashes, also after seeking back', 
   expect([5, 0.9, 1, 2, 3, 4].map((ms) => frameAt(ms).faults.paused)).toEqual([[], [], [2], [2, 3], [3], []]);
 });
 
-test('pauses agree with the kernel, also for several actions in one instant', { tags: 'long' }, () => {
+test('pauses agree with the kernel, also for several actions in one instant', { tags: 'long' }, async () => {
   const step = fc.tuple(fc.nat(2), fc.constantFrom('crash', 'restart', 'pause', 'resume'));
   const property = fc.property(fc.array(step, { maxLength: 6, size: 'max' }), (steps) => {
     const { kernel, frameAt } = play(steps.toSorted(([a], [b]) => a - b).map(([ms, type]) => [ms, { type, member: 2 }]));
     expect(isPaused(frameAt(), 2)).toBe(kernel.members[1]?.isPaused);
   });
-  fc.assert(property, { numRuns: scaled(150) });
+  await fc.assert(property, { numRuns: scaled(150) });
 });
 
 test('a link has the latency of its slower direction', () => {

@@ -2,7 +2,7 @@
  * The frame at any playhead of a run with crashes, cuts and puts. Seeking from anywhere gives the same frame as folding from the
  * start, unchanged parts keep their identity, and the timeline and the automatic speed follow the rows.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import { type Action, actInline, advanceInline, createInlineRun, freshScenario, packRows, SECOND } from '../../src/sim/index.ts';
@@ -91,10 +91,10 @@ beforeAll(() => {
 });
 
 describe('the frame at a playhead', () => {
-  it('is the same regardless of the seek path', { tags: 'long' }, () => {
+  it('is the same regardless of the seek path', { tags: 'long' }, async () => {
     const { recording } = makeRecording(60);
     const frameBuilder = createFrameBuilder(recording);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: END }), { minLength: 1, maxLength: 6 }), (times) => {
         let frame = project(frameBuilder, 0);
         for (const time of times) frame = project(frameBuilder, time);

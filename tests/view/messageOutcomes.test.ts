@@ -58,7 +58,7 @@ async function actOn(run: Run, kind: FlightKind, type: SingleMessageFault['type'
           run.frame().members[each.to - 1]?.health === 'up' &&
           each.arrivesAt > run.live(),
       );
-  for (const end = run.live() + 4 * SECOND; find() === undefined && run.live() < end; )
+  for (const end = run.live() + 4 * SECOND; find() === undefined && run.live() < end;)
     await run.advanceTo(run.live() + 2 * MILLISECOND);
   const { id, from, to } = find() ?? expect.fail(`no ${kind} was sent`);
   const target = { id, message: MESSAGE_TYPE_OF[kind] as LinkMessageType, links: [[from, to] as const] };
@@ -151,7 +151,7 @@ describe('a late message', () => {
     run.act(put(10, 3, 'a', '1'));
     await actOn(run, 'ack', 'delayMessage');
     const ignored: unknown[] = [];
-    for (const end = run.live() + 250 * MILLISECOND; run.live() < end; ) {
+    for (const end = run.live() + 250 * MILLISECOND; run.live() < end;) {
       await run.goToStep('next');
       const { subject, at } = run.state().step ?? {};
       if (subject?.type === 'event' && subject.ignored) ignored.push([subject.ignored.outcome, at, run.state().atLive]);

@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
 import { FAULT_KINDS, planRun } from '../../src/cli/sim/randomPlan.ts';
@@ -49,8 +49,8 @@ function summaryOf(frame: Frame): unknown {
   };
 }
 
-test('a view checkpoint replaces all rows before it', () => {
-  fc.assert(
+test('a view checkpoint replaces all rows before it', async () => {
+  await fc.assert(
     fc.property(fc.nat(1_000), fc.nat(40), (seed, stop) => {
       const options = { members: 5, duration: 8 * SECOND, clients: 3, rate: 60 };
       const plan = planRun({ ...options, seed, faults: new Set(FAULT_KINDS) });

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   actInline,
@@ -19,7 +19,7 @@ import { compressRows, expandRows } from '../../src/view/fold/compressedRows.ts'
 import { appendRows, createRowStore, recordedRow } from '../../src/view/fold/rowStore.ts';
 import { scaled } from '../scale.ts';
 
-test('compression keeps any value that a column can hold', () => {
+test('compression keeps any value that a column can hold', async () => {
   const byte = fc.nat(255);
   const int = fc.integer();
   const large = fc.oneof(int, fc.maxSafeInteger(), fc.maxSafeNat(), fc.constant(0.5));
@@ -35,7 +35,7 @@ test('compression keeps any value that a column can hold', () => {
     r: int,
     ref: large,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row), (rows) => {
       expect(expandRows(compressRows(packRows(rows)))).toEqual(packRows(rows));
     }),

@@ -1,5 +1,5 @@
 /** In a manual challenge, a start is refused exactly if the kernel would delete the member's data. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
 import { createLatestFrame } from '../../src/cli/shell/latestFrame.ts';
@@ -25,7 +25,7 @@ const STEP = fc.tuple(
   fc.constantFrom(1, 3, 3, 3),
 );
 
-test('the refusal to start on old data agrees with the kernel', { tags: ['long'] }, () => {
+test('the refusal to start on old data agrees with the kernel', { tags: ['long'] }, async () => {
   let refusals = 0;
   const property = fc.property(fc.array(STEP, { minLength: 3, maxLength: 8 }), (steps) => {
     const cluster = createCluster(3, { scenario: { boot: 'etcd', electionTimeouts: { 1: [10], 2: [14], 3: [18] } } });
@@ -57,6 +57,6 @@ test('the refusal to start on old data agrees with the kernel', { tags: ['long']
       }
     }
   });
-  fc.assert(property, { numRuns: scaled(20) });
+  await fc.assert(property, { numRuns: scaled(20) });
   expect(refusals).toBeGreaterThan(5);
 });

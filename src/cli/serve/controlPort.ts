@@ -5,8 +5,7 @@ import { isKey, newKey } from '../page/originCheck.ts';
 
 /** The JSON response to one control line. */
 export type ControlResponse =
-  | { readonly ok: true; readonly [field: string]: unknown }
-  | { readonly ok: false; readonly error: string };
+  { readonly ok: true; readonly [field: string]: unknown } | { readonly ok: false; readonly error: string };
 
 export interface Control {
   /** Includes the secret key. */

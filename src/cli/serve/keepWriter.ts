@@ -209,6 +209,6 @@ function writeHeader(file: number, { lines }: Tail): void {
 /** @returns the number of bytes */
 function writeAt(file: number, text: string, position: number): number {
   const bytes = Buffer.from(text);
-  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done, bytes.length - done, position + done);
+  for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done, bytes.length - done, position + done);
   return bytes.length;
 }

@@ -121,7 +121,7 @@ export function readJson(path: string): unknown {
   if (parsed.ok) return parsed.value;
   // Not every JSON.parse error has a position, so bisect for the longest prefix that could still become valid JSON.
   let good = 0;
-  for (let bad = text.length + 1; bad - good > 1; ) {
+  for (let bad = text.length + 1; bad - good > 1;) {
     const middle = Math.floor((good + bad) / 2);
     if (isJsonPrefix(text.slice(0, middle))) good = middle;
     else bad = middle;

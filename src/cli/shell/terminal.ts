@@ -205,7 +205,7 @@ export class Terminal {
   /** Advances by up to `timeout`. If more commands follow, long sleeps do not count toward it, up to {@link MAX_SLEEP}. */
   async #passAwake(timeout: number, isDone: () => boolean): Promise<void> {
     const end = this.now() + MAX_SLEEP;
-    for (let left = timeout; left > 0 && this.now() < end && !isDone() && !this.#wantsMore(); ) {
+    for (let left = timeout; left > 0 && this.now() < end && !isDone() && !this.#wantsMore();) {
       const { running, queue } = this.#state();
       const waiting = running?.waiting;
       const startedAt = this.now();

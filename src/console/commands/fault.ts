@@ -12,7 +12,7 @@ export function* fault(args: readonly string[]): Program {
   assert(reply.type === 'fault', 'a fault is answered by its result', { reply: reply.type });
   const { output, exit, isPending, hint } = reply.result;
   const isRetried = exit !== 0 && isPending?.() === true;
-  for (let waited = 0; isPending?.(); ) {
+  for (let waited = 0; isPending?.();) {
     const duration = Math.max(POLL_INTERVAL, Math.round(waited * POLL_GROWTH));
     yield { type: 'sleep', duration };
     waited += duration;

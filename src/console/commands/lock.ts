@@ -314,7 +314,7 @@ function* observe(client: ClientConfig, keeper: LeaseKeeper, prefix: Bytes): Ste
     }
     yield* display(observed(header, leader), client);
     const stream = yield* openKeeperStream(keeper, defaultWatch(leader.key, '', header.revision + 1));
-    for (let isDeleted = false; !isDeleted; ) {
+    for (let isDeleted = false; !isDeleted;) {
       const event = yield* nextStreamEvent(keeper, stream);
       if (event === INTERRUPTED) return EXIT.success;
       if (endOf(event) !== undefined) return yield* lostMessage();

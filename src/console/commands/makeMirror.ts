@@ -100,7 +100,7 @@ function* copyBase(mirror: Mirror): Steps<Result<number, ApiError>> {
   if (!first.ok) return fail(first.error);
   const { revision } = first.response.header;
   const { key, rangeEnd } = keyRange(prefix, true, false, '');
-  for (let from = key; ; ) {
+  for (let from = key; ;) {
     const page = yield* callWithReports(mirror, source, { ...rangeRequest(from, rangeEnd), limit: BATCH, revision });
     if (!page.ok) return fail(page.error);
     const { kvs, more } = page.response;

@@ -162,7 +162,7 @@ export function observeElection(connection: Connection, name: Bytes): (sink: Mes
   const prefix = `${name}/`;
   return function* (sink) {
     const show = (header: ResponseHeader, kv: KeyValue) => sink.show(LeaderResponse, { header, kv });
-    for (let stream = 1; ; ) {
+    for (let stream = 1; ;) {
       const found = yield* callMember(connection, leaderOf(prefix));
       if (!found.ok) return found.error;
       let { header } = found.value;
@@ -177,7 +177,7 @@ export function observeElection(connection: Connection, name: Bytes): (sink: Mes
       yield* show(header, kv);
       const watchStream = stream++;
       yield* openWatch(connection, watchStream, { key: kv.key, rangeEnd: '', startRevision: header.revision + 1 });
-      for (let isDeleted = false; !isDeleted; ) {
+      for (let isDeleted = false; !isDeleted;) {
         const message = yield* nextMessage(watchStream);
         if (!message.ok) return message.error.type === 'end' ? message.error : STREAM_DONE;
         for (const event of message.value.events) {

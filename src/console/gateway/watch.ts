@@ -60,7 +60,7 @@ function* handleRequest(watch: WatchStream, message: WatchStreamRequest): Steps<
 function* requestProgress(watch: WatchStream): Steps<StreamEnd | undefined> {
   yield { type: 'requestProgress', streams: [...watch.ids.keys()] };
   const until = yield* now();
-  for (let isSent = false; ; ) {
+  for (let isSent = false; ;) {
     const reply = yield { type: 'receive', input: false, until };
     if (reply.type === 'timedOut') return undefined;
     assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
@@ -88,7 +88,7 @@ function* open(watch: WatchStream, { watchId: requestedId = ZERO_ID, ...request 
   const { connection } = watch.exchange;
   yield { type: 'open', stream, connection, request, requireLeader: false };
   watch.ids.set(stream, requestedId === ZERO_ID ? toId64(watch.nextId) : requestedId);
-  for (let hasResponded = false; !hasResponded; ) {
+  for (let hasResponded = false; !hasResponded;) {
     const reply = yield { type: 'receive', input: false };
     assert(reply.type === 'event', 'only messages are waited for', { reply: reply.type });
     const { event } = reply;

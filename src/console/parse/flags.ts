@@ -73,7 +73,7 @@ export function parseFlags(specs: readonly FlagSpec[], words: readonly Bytes[]):
       if (error !== undefined) return failWith(error);
       continue;
     }
-    for (let letters = word.slice(1); letters !== ''; ) {
+    for (let letters = word.slice(1); letters !== '';) {
       const spec = specs.find((one) => one.shorthand === letters.charAt(0));
       if (spec === undefined) {
         if (letters.startsWith('h')) return failWith(HELP);
@@ -181,7 +181,7 @@ export function splitList(value: Bytes): Result<Bytes[], Bytes> {
   if (value === '') return ok([]);
   const line = value.split('\n')[0] ?? '';
   const elements: Bytes[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     if (line.charAt(at) === '"') {
       const quoted = /^"((?:[^"]|"")*)"/.exec(line.slice(at));
       const after = at + (quoted?.[0].length ?? 0);

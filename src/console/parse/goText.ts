@@ -24,7 +24,7 @@ export function goQuoteByte(byte: Bytes): Bytes {
 
 /** `%#q` of a string: in backquotes where that is possible. */
 export function goBackquote(text: Bytes): Bytes {
-  for (let i = 0; i < text.length; ) {
+  for (let i = 0; i < text.length;) {
     const { code, size } = decodeRune(text, i);
     if (code < 0 || code === 0xfeff || (code < 0x20 && code !== 9) || code === 0x60 || code === 0x7f) return goQuote(text);
     i += size;
@@ -118,7 +118,7 @@ export const UNESCAPES: Readonly<Record<string, string>> = {
 /** Unescapes the contents of a double-quoted Go string; undefined on an invalid escape. */
 function unescapeGo(text: Bytes): Bytes | undefined {
   let out = '';
-  for (let i = 0; i < text.length; ) {
+  for (let i = 0; i < text.length;) {
     const char = text.charAt(i);
     if (char === '\n') return undefined;
     if (char !== '\\') {

@@ -63,7 +63,7 @@ export function looksLikeCommand(line: string): boolean {
 /** Finds the commands among lines that were taken for output. Each has its continuation lines and input, but no passwords. */
 export function commandsAmong(lines: readonly string[]): readonly string[] {
   const commands: string[] = [];
-  for (let next = 0; next < lines.length; ) {
+  for (let next = 0; next < lines.length;) {
     let text = lines[next++] ?? '';
     if (!looksLikeCommand(text)) continue;
     const end = Math.min(lines.length, next + MAX_COMMAND_LINES);
@@ -82,7 +82,7 @@ export function commandsAmong(lines: readonly string[]): readonly string[] {
 export function countOutputLines(command: string, below: readonly string[]): number {
   const parsed = parseEtcdctlLine(command, () => 'x');
   let length = 0;
-  for (let at = 0; at < below.length; ) {
+  for (let at = 0; at < below.length;) {
     const line = below[at] ?? '';
     const pair = parsed?.name === 'get' ? pairLength(parsed.flags, below.slice(at)) : 0;
     if (pair === 0 && !isOutput(line) && line.trim() !== '') break;

@@ -32,7 +32,7 @@ export function splitScript(script: string): ScriptCommand[] {
     stdout = undefined;
     stderr = undefined;
   };
-  for (let i = 0; i < script.length; ) {
+  for (let i = 0; i < script.length;) {
     const rest = script.slice(i);
     const quoted = /^(?:\\[\s\S]|'[^']*'|"(?:[^"\\]|\\[\s\S])*")/.exec(rest)?.[0];
     const isWordStart = text === '' || /[ \t\n]$/.test(text);

@@ -175,8 +175,7 @@ export interface OpenedSnapshot extends SnapshotStatus {
 
 /** A message on a stream, or the end of the stream. */
 export type StreamEvent =
-  | { readonly type: 'message'; readonly response: StreamResponse }
-  | { readonly type: 'end'; readonly error: ApiError | undefined };
+  { readonly type: 'message'; readonly response: StreamResponse } | { readonly type: 'end'; readonly error: ApiError | undefined };
 
 /** The reply to an effect. Every effect except `receive` has exactly one kind of reply. */
 export type Reply =
@@ -223,8 +222,7 @@ type ResponseOfType<R, T> = R extends { readonly type: infer U } ? (T extends U 
 
 /** How a call ended, with the response's type known. */
 export type OutcomeOf<R extends UnaryRequest> =
-  | { readonly ok: true; readonly response: ResponseTo<R> }
-  | { readonly ok: false; readonly error: ApiError };
+  { readonly ok: true; readonly response: ResponseTo<R> } | { readonly ok: false; readonly error: ApiError };
 
 /** Writes bytes to standard output. @param revision the store revision of the change that they describe */
 export function* print(data: Bytes, revision?: number): Steps<void> {

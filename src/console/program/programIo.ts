@@ -6,8 +6,7 @@ import type { Hint } from './hints.ts';
 
 /** How a program ended. */
 export type ProgramExit =
-  | { readonly code: ExitCode; readonly signal: undefined }
-  | { readonly code: undefined; readonly signal: 'SIGINT' | 'SIGKILL' };
+  { readonly code: ExitCode; readonly signal: undefined } | { readonly code: undefined; readonly signal: 'SIGINT' | 'SIGKILL' };
 
 /** The event that a running program is blocked on. Times are virtual µs. */
 export type Waiting =

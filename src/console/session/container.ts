@@ -37,7 +37,7 @@ export function* inContainer(
   const resolved = <T extends object>(value: T): T =>
     'endpoints' in value && Array.isArray(value.endpoints) ? { ...value, endpoints: value.endpoints.map(resolve) } : value;
   const program = start({ ...options, env, endpoints: [own] });
-  for (let step = program.next(); ; ) {
+  for (let step = program.next(); ;) {
     if (step.done) return step.value;
     const effect = step.value;
     if (effect.type === 'hint') step = program.next(yield { ...effect, hint: resolved(effect.hint) });

@@ -130,7 +130,7 @@ export function readEntries(text: string, reader: InputReader): readonly QueuedI
   let isWindows = false;
   /** The commands so far whose prompts cannot be counted. A function or a script file prompts in a later command. */
   let uncounted = '';
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? '';
     // A selection often begins after the first prompt.
     const screen = at === 0 || beginsSession(line) ? parsePastedSession(lines.slice(at)) : undefined;

@@ -52,7 +52,7 @@ export function compactStep(kv: Kv, budget: number): CompactStepResult {
   const job = kv.compactions[0];
   if (job === undefined) return { finished: undefined, isPending: false, removed: 0 };
   let removed = 0;
-  for (let left = budget; left > 0; ) {
+  for (let left = budget; left > 0;) {
     const { visited, next } = sweepChunk(kv.log, kv.owner, job.cursor, job.revision, (version) => {
       const isKept = visitVersion(kv, job, version);
       if (!isKept) removed++;

@@ -136,7 +136,7 @@ function readOperation(data: Bytes): Result<ConfChangeOperation, string> {
 /** Numbers (wire type 0) and byte strings (wire type 2); nothing else occurs in these records. */
 function decodeFields(data: Bytes): Result<readonly Field[], string> {
   const fields: Field[] = [];
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const key = readVarint(data, at);
     if (key === undefined) return fail('unexpected EOF');
     const number = Number(key.value >> 3n);

@@ -160,7 +160,7 @@ export function entriesFrom(log: RaftLog, index: LogIndex, maxSize: number): rea
 
 /** Whether any entry in [lo, hi) passes the test. Scans in non-empty pages. etcd-io/raft:log.go (scan). */
 export function someEntry(log: RaftLog, lo: LogIndex, hi: LogIndex, pageSize: number, test: (entry: Entry) => boolean): boolean {
-  for (let from = lo; from < hi; ) {
+  for (let from = lo; from < hi;) {
     const page = logSlice(log, from, hi, pageSize);
     if (page === 'compacted') {
       return fatal(log.lines, `error scanning unapplied entries [${lo}, ${hi}): ${RAFT_ERROR_TEXT.compacted}`);

@@ -189,9 +189,7 @@ export const RAFT_ERROR_TEXT: Readonly<Record<StepError | StorageError, string>>
 
 export type ConfChangeType = 'ConfChangeAddNode' | 'ConfChangeRemoveNode' | 'ConfChangeUpdateNode' | 'ConfChangeAddLearnerNode';
 export type ConfChangeTransition =
-  | 'ConfChangeTransitionAuto'
-  | 'ConfChangeTransitionJointImplicit'
-  | 'ConfChangeTransitionJointExplicit';
+  'ConfChangeTransitionAuto' | 'ConfChangeTransitionJointImplicit' | 'ConfChangeTransitionJointExplicit';
 
 /** One operation on the membership, as etcd's server proposes it (etcd: raftpb.ConfChange). */
 export interface ConfChangeV1 {

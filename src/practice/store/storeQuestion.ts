@@ -6,8 +6,7 @@ export interface KeySelector {
 }
 
 export type WriteCommand =
-  | { readonly type: 'put'; readonly key: string; readonly value: string }
-  | ({ readonly type: 'del' } & KeySelector);
+  { readonly type: 'put'; readonly key: string; readonly value: string } | ({ readonly type: 'del' } & KeySelector);
 
 export interface ReadCommand extends KeySelector {
   readonly type: 'get' | 'watch';

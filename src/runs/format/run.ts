@@ -132,6 +132,7 @@ export function formatVersionOf(
     challenge === undefined ? 1 : challengeVersionOf(challenge),
     (run.clients ?? []).length > 0 ? 3 : 1,
   ];
+  // biome-ignore lint/complexity/useMathMinMax: Math.max would widen the type to number
   return versions.reduce((newest, version) => (version > newest ? version : newest));
 }
 

@@ -52,15 +52,4 @@ export type Problem =
   | { readonly code: 'answer' };
 
 export type ValueKind =
-  | 'number'
-  | 'integer'
-  | 'text'
-  | 'flag'
-  | 'list'
-  | 'object'
-  | 'bytes'
-  | 'id'
-  | 'links'
-  | 'cause'
-  | 'saying'
-  | 'httpsUrl';
+  'number' | 'integer' | 'text' | 'flag' | 'list' | 'object' | 'bytes' | 'id' | 'links' | 'cause' | 'saying' | 'httpsUrl';

@@ -51,7 +51,7 @@ export function printLinks(links: Links): string {
     return members.length === MAX_MEMBERS ? 'all' : String(members);
   }
   const groups: Group[] = [];
-  for (let at = 0; at < links.length; ) {
+  for (let at = 0; at < links.length;) {
     const [from, to] = links[at] as readonly [number, number]; // inside
     const back = links[at + 1];
     const sign = back?.[0] === to && back[1] === from ? '-' : '>';

@@ -75,7 +75,7 @@ function splitDeclarations(plain: string): string {
 function wordsFrom(plain: string, from: number): { readonly words: readonly string[]; readonly end: number } {
   const words: string[] = [];
   let end = from;
-  for (let at = from; at < plain.length; ) {
+  for (let at = from; at < plain.length;) {
     const blanks = /^[ \t]*/.exec(plain.slice(at))?.[0].length ?? 0;
     const start = at + blanks;
     let depth = 0;

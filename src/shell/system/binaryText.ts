@@ -15,7 +15,7 @@ export function toText(bytes: Bytes): string {
   if (!/[\x80-\xff]/.test(bytes)) return bytes;
   const units = new Uint16Array(bytes.length);
   let count = 0;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const { code, size } = decodeRune(bytes, at);
     const isInEscapeRange = code >= OFFSET + 0x80 && code <= OFFSET + 0xff;
     if (code < 0 || isInEscapeRange) for (let i = at; i < at + size; i++) units[count++] = OFFSET + bytes.charCodeAt(i);

@@ -2,7 +2,6 @@
 import type { ExecResult } from 'just-bash/browser';
 import { readHighEscapes, toText, unescapeBytes } from '../system/binaryText.ts';
 import { sizeOf } from '../system/parseSize.ts';
-import { toNormalDiff } from './normalDiff.ts';
 import { formatSequence, parseSeqFormat } from './seq.ts';
 
 /** Utilities that work on bytes, and so get non-UTF-8 input unescaped. */
@@ -66,15 +65,13 @@ function adaptPrintf(args: readonly string[]): string[] {
 
 /** Rewrites just-bash's output into GNU's format. */
 export function adaptResult(name: string, args: readonly string[], result: ExecResult): ExecResult {
-  const isPlainDiff =
-    name === 'diff' && result.exitCode === 1 && !args.some((arg) => /^-\w*[uUqcy]|^--(?:brief|unified|help)/.test(arg));
   // Escaped bytes pass through these two unchanged, and are unescaped here.
   if (name === 'tr' || name === 'cut') return { ...result, stdout: isText(result) ? result.stdout : unescapeBytes(result.stdout) };
   const form = name === 'seq' ? parseSeqFormat(args) : undefined;
   if (form !== undefined) return { ...result, stdout: formatSequence(form, result.stdout) };
   if (name === 'uniq' && args.some((arg) => /^-\w*c|^--count/.test(arg)))
     return { ...result, stdout: result.stdout.replace(/^ *(\d+)(?= )/gm, (_, count: string) => count.padStart(7)) };
-  return isPlainDiff ? { ...result, stdout: toNormalDiff(result.stdout) } : result;
+  return result;
 }
 
 function isText({ stdoutKind, stdoutEncoding }: ExecResult): boolean {

@@ -20,7 +20,7 @@ export async function runJq(args: readonly string[], run: RunOriginal, read: Rea
   const options: string[] = [];
   const operands: string[] = [];
   const variables = ['ENV', 'ARGS', '__loc__'];
-  for (const rest = [...args]; rest.length > 0; ) {
+  for (const rest = [...args]; rest.length > 0;) {
     const [arg = '', name = ''] = rest;
     if (/^(?:-[a-zA-Z]*[aC]|--ascii|--color)/.test(arg)) return unsupported('jq', arg);
     if (TAKES_NAME_AND_VALUE.test(arg)) variables.push(name);

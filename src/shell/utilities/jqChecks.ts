@@ -15,8 +15,8 @@ const ACCEPTED: ReadonlyMap<string, string> = new Map(
 const DEFINITIONS = String.raw`
 def __shown: "\(type) (\(tojson))";
 def __expect(name; types): type as $type | if (types | contains($type)) then . else error("\(__shown) cannot be the input of \(name)") end;
-def __indexes: if type == "array" then range(length) elif type == "object" then keys_unsorted[] else error("Cannot iterate over \(__shown)") end;
-def __index(i): i as $i | if [type, ($i | type)] | .[0] == "null" or . == ["array", "number"] or . == ["object", "string"] then $i
+def __iterable: if type == "array" or type == "object" then . else error("Cannot iterate over \(__shown)") end;
+def __indexable(i): i as $i | if [type, ($i | type)] | .[0] == "null" or . == ["array", "number"] or . == ["object", "string"] then .
   else error("Cannot index \(type) with \($i | tojson)") end;
 def __multiply: if (.[0] | type) == "number" and (.[1] | type) == "string" then .[1] * .[0] else .[0] * .[1] end;
 def __computed: if . == null then error("the operands of an arithmetic operator have the wrong types") else . end;
@@ -69,8 +69,38 @@ function expandDelete(paths: string): string {
 
 /** A prefix for an assignment to `path` that fails if a `[]` in it meets a value that cannot be iterated. */
 function checkIterations(path: string): string {
-  const checked = path.replace(/"(?:[^"\\]|\\.)*"|\[\s*\](?!\?)/g, (token) => (token.startsWith('"') ? token : '[__indexes]'));
+  const stringOrIteration = /"(?:[^"\\]|\\.)*"|(?:(?<=[\w"\]])\.)?\[\s*\](?!\?)/g;
+  const checked = path.replace(stringOrIteration, (token) => (token.startsWith('"') ? token : ' | __iterable | .[]'));
   return checked === path ? '' : ` [${checked}] as $__checked | `;
+}
+
+/**
+ * Rewrites `X[]` to `(X | __iterable)[]`, and `X[0]` to `(X | __indexable(0))[0]`. Each operand becomes one token.
+ *
+ * @param isFirstWhole false if the first operand began before these tokens, as in `if … end[0]`, so that it cannot be wrapped
+ */
+function checkIndexing(tokens: readonly string[], isFirstWhole: boolean): readonly string[] {
+  const done: string[] = [];
+  let operand = '';
+  for (const [at, token] of tokens.entries()) {
+    if (isOperator(token)) {
+      done.push(operand, token);
+      operand = '';
+      continue;
+    }
+    const canWrap = operand !== '' && (isFirstWhole || done.length > 0);
+    const check = canWrap ? checkOf(token, tokens[at + 1]) : undefined;
+    // `.a.[0]` is another way to write `.a[0]`.
+    if (check !== undefined) operand = ` (${operand.replace(/(?<=[\w"\])?])\.$/, '')} | ${check})`;
+    operand += token;
+  }
+  return [...done, operand].filter((token) => token !== '');
+}
+
+/** The check of the value that a suffix is applied to, if the suffix is `[]` or a plain index. */
+function checkOf(suffix: string, next: string | undefined): string | undefined {
+  if (/^\[\s*\]$/.test(suffix)) return next === '?' ? undefined : '__iterable';
+  return /^\[\s*(?:\d+|"[^"]*"|\$\w+)\s*\]$/.test(suffix) ? `__indexable(${suffix.slice(1, -1)})` : undefined;
 }
 
 /** Passes each operand of the arithmetic operators through `__exact`. A sign alone changes no digits. */
@@ -191,18 +221,9 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
     const isPlain = !/^(?:as|def|label|\?\/\/)$/.test(before);
     const isCall = (name: string) =>
       ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
-    let needsInput = false;
     const checked = tokens.map((token, index) => {
       const previous = tokens[index - 1] ?? '';
       const next = tokens[index + 1] ?? '';
-      const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !mayBePath;
-      // just-bash evaluates an index with the indexed value as its input. Two rewrites rely on that, the third corrects it.
-      if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';
-      if (isSuffix && /^\[\s*(?:\d+|"[^"]*"|\$\w+)\s*\]$/.test(token)) return `[__index(${token.slice(1, -1)})]`;
-      if (isSuffix && /^\[[\s(]*\.[^:]*$/.test(token) && isPlain) {
-        needsInput = true;
-        return `[$__input | ${token.slice(1)}`;
-      }
       if (/^@(?:base64|uri|html)$/.test(token) && !next.startsWith('"'))
         return `(${hasBigIntegers ? '__text | ' : ''}tostring | ${token})`;
       if (hasBigIntegers && isPlain && after !== ':' && !next.startsWith('"')) {
@@ -222,7 +243,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
     const spaced = checked.map((token, index) =>
       /^[[?]/.test(token) || (token.startsWith('.') && index > 0) || tokens[index - 1] === '.' ? token : ` ${token}`,
     );
-    const guarded = hasBigIntegers ? guardOperands(spaced) : spaced;
+    const indexed = mayBePath ? spaced : checkIndexing(spaced, isPlain && before !== 'end');
+    const guarded = hasBigIntegers ? guardOperands(indexed) : indexed;
     const text = guarded.join('');
     // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
     if (isAssigned && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
@@ -232,8 +254,7 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
     const isWhole =
       isPlain && !/^(?:try|catch|end)$/.test(before) && ![tokens[0], tokens.at(-1)].some((edge) => operators.includes(edge ?? ''));
-    const bind = (expression: string) => (needsInput ? ` (. as $__input | ${expression})` : expression);
-    return computes && isWhole && after !== 'as' ? ` ((${bind(commuteProducts(guarded))}) | __computed)` : bind(text);
+    return computes && isWhole && after !== 'as' ? ` ((${commuteProducts(guarded)}) | __computed)` : text;
   };
 
   const rewritten = readUntil('');

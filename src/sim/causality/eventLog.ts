@@ -61,7 +61,7 @@ export function createEventLog<Run extends RunBetweenAdvances>(
     localStepsOf: ({ id, at }) => windowAt(windows, at)?.recording.localSteps.get(id) ?? [],
     chainOf(ref, limit = MAX_CHAIN) {
       const chain: CausalEvent[] = [];
-      for (let next: EventRef | null = ref; next !== null && chain.length < limit; ) {
+      for (let next: EventRef | null = ref; next !== null && chain.length < limit;) {
         const event = get(next);
         if (event !== undefined) chain.push(event);
         next = event?.cause ?? null;

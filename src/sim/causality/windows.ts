@@ -186,7 +186,7 @@ export function* windowsWhere(
 /** The windows that overlap [from, to). */
 export function* windowsBetween(windows: Windows, from: SimTime, to: SimTime): Generator<Window> {
   const end = Math.min(to, endOf(windows));
-  for (let time = Math.max(from, beginOf(windows)); time < end; ) {
+  for (let time = Math.max(from, beginOf(windows)); time < end;) {
     const window = windowOf(windows, Math.floor(time / windows.length));
     time = window.end;
     yield window;

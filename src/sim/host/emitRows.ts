@@ -92,7 +92,7 @@ function emitApplied(host: Host, effects: Effects, time: SimTime): void {
   const a = host.config.ordinal;
   const r = host.config.generation;
   const { steps } = effects;
-  for (let from = 0; from < steps.length; ) {
+  for (let from = 0; from < steps.length;) {
     const first = steps[from] as Effects['steps'][number]; // from < steps.length
     let to = from + 1;
     while (steps[to]?.index === first.index + to - from && steps[to]?.revision === first.revision + to - from) to++;
@@ -272,7 +272,7 @@ function emitProgress(host: Host, effects: Effects, time: SimTime): void {
 }
 
 function forEachTermRun(raft: Raft, from: number, to: number, onRun: (index: number, count: number, term: number) => void): void {
-  for (let index = from; index <= to; ) {
+  for (let index = from; index <= to;) {
     const term = raftTermAt(raft, index);
     assert(term !== undefined, 'the log has a term for each of its entries', { index });
     let end = index + 1;

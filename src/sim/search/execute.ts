@@ -186,7 +186,7 @@ function waitFor(monitored: MonitoredRun, wait: ScheduleStep['wait'], roles: Rol
     advanceTo(monitored, kernel.now + Math.max(1, wait));
     return;
   }
-  for (const until = kernel.now + MAX_WAIT[wait]; kernel.now < until && !hasEnded(monitored); ) {
+  for (const until = kernel.now + MAX_WAIT[wait]; kernel.now < until && !hasEnded(monitored);) {
     const member = advanceOnce(monitored, until, 'decision').map(TRIGGER_MEMBER[wait]).find(Boolean);
     if (member === undefined) continue;
     roles.trigger = member;

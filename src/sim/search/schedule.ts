@@ -39,14 +39,7 @@ const SETUPS = ['lease', 'replace', 'reorder', 'duplicate', 'clock'] as const;
 
 /** Operations that only `paperSchedule.ts` draws. */
 type PaperOperation =
-  | 'campaign'
-  | 'keepMajority'
-  | 'keepMinority'
-  | 'cutPair'
-  | 'holdAppends'
-  | 'holdVotes'
-  | 'release'
-  | 'repairMajority';
+  'campaign' | 'keepMajority' | 'keepMinority' | 'cutPair' | 'holdAppends' | 'holdVotes' | 'release' | 'repairMajority';
 
 export type ScheduleOperation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | PaperOperation | 'put' | 'get';
 

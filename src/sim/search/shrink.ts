@@ -72,7 +72,7 @@ function minimize<Value, Candidate>(
 ): Value {
   let best = first;
   let candidates = candidatesOf(best);
-  for (let position = 0, failures = 0; failures < candidates.length; ) {
+  for (let position = 0, failures = 0; failures < candidates.length;) {
     position %= candidates.length;
     const accepted = check(candidates[position] as Candidate, best); // position < length
     if (accepted === undefined) {

@@ -64,6 +64,7 @@ export function preloadOverlays({ opened }: OverlayState): Promise<unknown> {
 }
 
 /** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */
+// biome-ignore-start lint/correctness/noComponentHookFactories: each slot is created once, when the module loads
 function createSlot<Id extends OverlayId>(id: Id): LazyComponent<object> {
   function LoadFailed() {
     const { actions, overlay } = useApp();
@@ -92,3 +93,4 @@ function createSlot<Id extends OverlayId>(id: Id): LazyComponent<object> {
   }
   return Object.assign(Slot, { preload: Overlay.preload });
 }
+// biome-ignore-end lint/correctness/noComponentHookFactories: see the start of the range

@@ -44,7 +44,7 @@ interface BlockRange {
 /** Finds the end of each block by binary search, so that the work does not grow with the number of rows. */
 function blocksOf(start: number, end: number, keyAt: (index: number) => number): readonly BlockRange[] {
   const blocks: BlockRange[] = [];
-  for (let from = start; from < end; ) {
+  for (let from = start; from < end;) {
     const key = keyAt(from);
     const to = from + firstWhere(end - from, (i) => keyAt(from + i) > key);
     blocks.push({ key, from, to });

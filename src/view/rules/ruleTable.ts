@@ -15,14 +15,7 @@ export interface Citation {
 
 /** The sources that explanations cite besides rules. */
 export type CitedTopic =
-  | 'majority'
-  | 'crashes'
-  | 'leaderCompleteness'
-  | 'membership'
-  | 'learners'
-  | 'compaction'
-  | 'retries'
-  | 'etcd';
+  'majority' | 'crashes' | 'leaderCompleteness' | 'membership' | 'learners' | 'compaction' | 'retries' | 'etcd';
 
 const paper = (...sections: string[]): Citation => ({ source: 'paper', sections });
 const thesis = (...sections: string[]): Citation => ({ source: 'thesis', sections });

@@ -29,7 +29,7 @@ export function directCause(context: WhyContext, event: CausalEvent): EventRef |
 function* causesFrom(context: WhyContext, first: EventRef): Generator<CausalEvent> {
   const { log } = context;
   let effect: CausalEvent | undefined;
-  for (let event = log.get(first); event !== undefined; ) {
+  for (let event = log.get(first); event !== undefined;) {
     yield event;
     const cause: EventRef | null = (effect && sourceOfTerm(log, event, effect)) ?? directCause(context, event);
     effect = event;

@@ -204,14 +204,7 @@ interface SummaryFacts {
 
 /** How a request got past a fault. `caughtUp`: the member that was asked learned of a commit from a later message. */
 export type SetbackRecovery =
-  | 'resentAfterHeartbeat'
-  | 'resent'
-  | 'confirmedLater'
-  | 'askedAgain'
-  | 'waited'
-  | 'caughtUp'
-  | 'didWithout'
-  | 'countedOnce';
+  'resentAfterHeartbeat' | 'resent' | 'confirmedLater' | 'askedAgain' | 'waited' | 'caughtUp' | 'didWithout' | 'countedOnce';
 
 /** The general rules that answer a question together with its evidence. */
 export type Principle =

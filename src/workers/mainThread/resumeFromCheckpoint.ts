@@ -78,7 +78,7 @@ export async function resumeFromCheckpoint(
     const backfilled = createBackfill(frameBuilder.recording.members);
     let now = 0;
     let replayedCount = 0;
-    for (let stride = INITIAL_STRIDE; now < from.at; ) {
+    for (let stride = INITIAL_STRIDE; now < from.at;) {
       if (!onProgress(Math.floor((100 * now) / from.at))) return false;
       const until = Math.min(from.at, now + stride);
       let next = replayedCount;

@@ -77,7 +77,7 @@ async function advanceToNext({ trace, query, canAdvance, releaseAndAdvance }: St
   const limit = Math.min(trace.nextStop(recording.live), recording.live + MAX_STEP);
   // The arrival of a heartbeat is no activity, but may be a step if its sending was one.
   const arrivals = trace.frameBuilder.frame.flights.filter(({ kind }) => kind === 'heartbeat').map(({ arrivesAt }) => arrivesAt);
-  for (let after = recording.live - 1; publisher.state().atLive; ) {
+  for (let after = recording.live - 1; publisher.state().atLive;) {
     const { live } = recording;
     const step = await query('nextStep', live, after);
     if (!isStillAt(trace, live)) return;

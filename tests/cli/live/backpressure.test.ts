@@ -2,7 +2,7 @@
 // response too large for a tab is refused as soon as its size is known. The member is a mock that streams snapshot chunks as etcd
 // does.
 // @module-tag long
-import { createServer, type ServerHttp2Stream } from 'node:http2';
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -23,13 +23,15 @@ let size = PARTS * PART.length;
 let sent = 0;
 
 const member = createServer();
-member.on('stream', (stream, headers) => {
+member.on('session', (session) => session.on('stream', route));
+
+function route(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
   const path = String(headers[':path']);
   if (path.endsWith('/Snapshot')) answer(stream, snapshot());
   // A long response starts with its size.
   else if (path.endsWith('/Range')) answer(stream, [Buffer.from([0, 8, 0, 0, 0])]);
   else answer(stream, [frame(message({ 1: '' }))]);
-});
+}
 
 function answer(stream: ServerHttp2Stream, parts: Iterable<Buffer>): void {
   stream.on('error', () => undefined); // the client has disconnected
@@ -104,7 +106,7 @@ it('pauses a snapshot at the member while the page does not read', async () => {
     receivedBytes += count;
   });
   slow.socket.pause();
-  for (let before = -1; before !== sent; ) {
+  for (let before = -1; before !== sent;) {
     before = sent;
     for (let i = 0; i < 50; i++) expect(await sendRequest(quick.target, { type: 'leaseLeases' })).toBe('ok');
   }

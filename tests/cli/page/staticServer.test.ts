@@ -5,7 +5,7 @@ import { type IncomingHttpHeaders, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type StaticServer, serve, serveWithFallbackPort } from '../../../src/cli/page/staticServer.ts';
 import { scaled } from '../../scale.ts';
@@ -186,7 +186,7 @@ describe('missing files', () => {
     const isAnswered = async (path: string) => {
       expect(['Not found\n', '<title>page</title>']).toContain((await send(server, path)).body);
     };
-    await fc.assert(fc.asyncProperty(paths, isAnswered), { numRuns: scaled(200) });
+    await fc.assert(fc.property(paths, isAnswered), { numRuns: scaled(200) });
   });
 });
 

@@ -122,7 +122,7 @@ describe('a control script', () => {
     const server = await start();
     const requester = client(server, 1);
     // The cluster lags behind the clock, as on a busy machine.
-    for (const busyUntil = performance.now() + 20; performance.now() < busyUntil; );
+    for (const busyUntil = performance.now() + 20; performance.now() < busyUntil;);
     const paused = (await server.execute('time x0')) as unknown as { at: number };
     const put = requester.unary(PUT, { 1: 'a', 2: 'x' });
     // On the same connection, so that all earlier requests have arrived.

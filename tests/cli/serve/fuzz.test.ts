@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { messageField, varint } from '../../../src/base/index.ts';
 import { encodeFrame, readFrames } from '../../../src/cli/serve/grpcFraming.ts';
@@ -80,7 +80,7 @@ async function readChunks(chunks: readonly Buffer[]): Promise<readonly unknown[]
 }
 
 test('gRPC frames give the same messages or error however they are chunked', async () => {
-  const property = fc.asyncProperty(fc.array(anyBytes), anyBytes, fc.integer({ min: 1, max: 9 }), async (messages, junk, size) => {
+  const property = fc.property(fc.array(anyBytes), anyBytes, fc.integer({ min: 1, max: 9 }), async (messages, junk, size) => {
     const bytes = Buffer.concat([...messages.map(encodeFrame), Buffer.from(junk, 'latin1')]);
     const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) => bytes.subarray(i * size, (i + 1) * size));
     const whole = await readChunks([bytes]);
@@ -90,7 +90,7 @@ test('gRPC frames give the same messages or error however they are chunked', asy
   await fc.assert(property, RUNS);
 });
 
-test('damaged protobuf is decoded or refused with a reason', () => {
+test('damaged protobuf is decoded or refused with a reason', async () => {
   const types: ProtoMessage[] = [...Object.values(REQUESTS), ...Object.values(RESPONSES), WatchRequest];
   const cases = fc.oneof(...types.map((type) => fc.tuple(fc.constant(type), anyEncoding(type, 2))));
   const property = fc.property(cases, fc.nat(60), fc.nat(3), anyBytes, ([type, bytes], at, cut, junk) => {
@@ -98,14 +98,14 @@ test('damaged protobuf is decoded or refused with a reason', () => {
     const damaged = decode(type, bytes.slice(0, at) + junk + bytes.slice(at + cut));
     if (!damaged.ok) expect(damaged.error).toMatch(/^(proto: |unexpected EOF)/);
   });
-  fc.assert(property, { numRuns: scaled(1_000) });
+  await fc.assert(property, { numRuns: scaled(1_000) });
 });
 
 test('every unary gRPC call ends with a status', async () => {
   // These two rightly take the cluster away from later cases.
   const methods = [...GRPC_UNARY].filter(([, type]) => type !== 'memberAdd' && type !== 'authEnable');
   const calls = fc.oneof(...methods.map(([path, type]) => fc.tuple(fc.constant(path), anyEncoding(REQUESTS[type], 3))));
-  const property = fc.asyncProperty(calls, async ([path, bytes]) => {
+  const property = fc.property(calls, async ([path, bytes]) => {
     const call = client.open(path);
     call.stream.end(encodeFrame(bytes));
     expect((await call.ended).code).toBeGreaterThanOrEqual(0);
@@ -114,7 +114,7 @@ test('every unary gRPC call ends with a status', async () => {
 });
 
 test('a watch stream survives any requests', async () => {
-  const property = fc.asyncProperty(fc.array(anyEncoding(WatchRequest, 2), { maxLength: 4 }), async (requests) => {
+  const property = fc.property(fc.array(anyEncoding(WatchRequest, 2), { maxLength: 4 }), async (requests) => {
     const call = client.open('/etcdserverpb.Watch/Watch');
     for (const bytes of requests) call.stream.write(encodeFrame(bytes));
     await client.unary('/etcdserverpb.KV/Range', { 1: 'a' });
@@ -167,7 +167,7 @@ test('every HTTP path and JSON body gets a response', async () => {
     fc.dictionary(names, values).map((value) => JSON.stringify(value)),
     anyBytes,
   );
-  const property = fc.asyncProperty(paths, fc.constantFrom('POST', 'POST', 'GET', 'HEAD'), bodies, async (path, method, body) => {
+  const property = fc.property(paths, fc.constantFrom('POST', 'POST', 'GET', 'HEAD'), bodies, async (path, method, body) => {
     expect(await statusOf(`http://${server.endpoints[0]}`, path, method, body)).toBeGreaterThanOrEqual(200);
     expect([400, 403]).toContain(await statusOf(server.control, path, method, body));
   });
@@ -197,7 +197,7 @@ test('every control line is carried out or refused', async () => {
     ' 60s',
     '中',
   );
-  const property = fc.asyncProperty(verbs, fc.array(parts, { maxLength: 4 }), async (verb, words) => {
+  const property = fc.property(verbs, fc.array(parts, { maxLength: 4 }), async (verb, words) => {
     const status = await statusOf(own.control, new URL(own.control).pathname, 'POST', `${verb} ${words.join('')}`);
     expect([200, 400]).toContain(status);
   });

@@ -2,7 +2,7 @@
 // @module-tag long
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
 import { FileError } from '../../../src/cli/serve/outputFiles.ts';
@@ -125,13 +125,13 @@ describe.each(FILES)('$name', ({ file }) => {
     expect(open(migrated)).toEqual(WHOLE);
   });
 
-  test('randomly mutated is opened or refused; with checksums, it never yields a wrong store silently', () => {
+  test('randomly mutated is opened or refused; with checksums, it never yields a wrong store silently', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary-ascii', maxLength: 3 }),
       fc.constantFrom('\n', '\xff', 'null', '-1', '1e99', '[]'),
     );
     const edit = fc.tuple(fc.noBias(fc.nat(file.length)), fc.nat(200), text);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 2 }), (edits) => {
         const opened = open(edits.reduce((rest, [at, cut, added]) => rest.slice(0, at) + added + rest.slice(at + cut), file));
         if (file !== V2 || opened.keys === undefined) return;

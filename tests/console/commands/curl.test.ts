@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../../src/base/index.ts';
 import * as lockMessages from '../../../src/console/gateway/lockMessages.ts';
@@ -175,7 +175,7 @@ describe('failures', () => {
   });
 });
 
-test('every method responds to any body', () => {
+test('every method responds to any body', async () => {
   const { type } = openTerminal(1);
   const paths = [...UNARY_METHODS.keys(), '/watch', '/lease/keepalive', '/lock/lock', '/lock/unlock', '/election/proclaim'];
   const fieldsOf = (type: ProtoMessage, depth: number): string[] =>
@@ -190,7 +190,7 @@ test('every method responds to any body', () => {
     body: fc.dictionary(fc.constantFrom(...new Set(fields)), tie('value'), { maxKeys: 4 }),
   }));
   const statuses = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...paths), body, (path, requestBody) => {
       // Enabling auth would lock out the later requests.
       if (path === '/auth/enable') return;

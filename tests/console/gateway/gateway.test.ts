@@ -6,7 +6,7 @@
  * @module-tag long
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { base64Encode, utf8Encode } from '../../../src/base/index.ts';
 import { readSession } from '../../../src/cli/transcript/readSessionFile.ts';
@@ -72,8 +72,8 @@ const MESSAGES: [string, ProtoMessage][] = Object.entries({
 });
 
 describe('protojson', () => {
-  test.each(MESSAGES)('%s: round-trips', (_, type) => {
-    fc.assert(
+  test.each(MESSAGES)('%s: round-trips', async (_, type) => {
+    await fc.assert(
       fc.property(anyMessage(type, 3), (value) => {
         const text = encodeProtoJson(type, value);
         expect(scanJson(text, 0)).toEqual({ ok: true, value: { start: 0, end: text.length } });
@@ -83,9 +83,9 @@ describe('protojson', () => {
     );
   });
 
-  test('camelCase names, unquoted numbers, whitespace and unknown fields give the same message', () => {
+  test('camelCase names, unquoted numbers, whitespace and unknown fields give the same message', async () => {
     const type = REQUESTS.range;
-    fc.assert(
+    await fc.assert(
       fc.property(anyMessage(type, 1), fc.constantFrom('', ' ', '\n', '\t \r\n'), (range, blank) => {
         const parts = type.fields.map(({ name, property, kind, enumNames }) => {
           const camel = name.replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
@@ -109,9 +109,9 @@ describe('protojson', () => {
 });
 
 describe('JSON values', () => {
-  test('the scanner accepts the same values as JSON.parse', () => {
+  test('the scanner accepts the same values as JSON.parse', async () => {
     const malformed = fc.string({ unit: fc.constantFrom(...'{}[]",:\\ \n0123456789.eE+-truefalsn/u'), maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           malformed,
@@ -131,8 +131,8 @@ describe('JSON values', () => {
     );
   });
 
-  test('any input decodes or fails with a protojson error', () => {
-    fc.assert(
+  test('any input decodes or fails with a protojson error', async () => {
+    await fc.assert(
       fc.property(fc.json().map(utf8Encode), (text) => {
         const read = decodeProtoJson(REQUESTS.txn, text);
         if (!read.ok) expect(read.error).toMatch(/^proto: (?:syntax error )?(?:\(line \d+:\d+\): |unexpected EOF)/);
@@ -154,8 +154,8 @@ function parses(text: string): boolean {
   }
 }
 
-test('base64: standard or URL-safe, padded or not', () => {
-  fc.assert(
+test('base64: standard or URL-safe, padded or not', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (array) => {
       const bytes = String.fromCharCode(...array);
       const standard = base64Encode(bytes);

@@ -2,7 +2,7 @@
 // decode completely.
 // @module-tag long
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexEncode, ZERO_ID } from '../../../src/base/index.ts';
 import { toApiRequest, type UnaryWireRequest } from '../../../src/console/gateway/requestRoutes.ts';
@@ -31,9 +31,9 @@ function received(request: ApiRequest): unknown {
   return read?.ok && toApiRequest(read.value);
 }
 
-test('every encoded request decodes to the same request', () => {
+test('every encoded request decodes to the same request', async () => {
   const supportedRequests = anyRequest.filter(({ type }) => !OTHERS.includes(type));
-  fc.assert(
+  await fc.assert(
     fc.property(supportedRequests, (request) => {
       const isRefused = request.type === 'range' && request.key === '';
       const whole = request.type === 'watch' ? { fragment: false, watchId: ZERO_ID, ...request } : request;

@@ -1,5 +1,5 @@
 /** Tests the tokenizer with examples of each quoting rule, and checks that quoted words round-trip. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quoteWord, tokenize } from '../../../src/console/index.ts';
 import { scaled } from '../../scale.ts';
@@ -82,9 +82,9 @@ describe('syntax errors', () => {
   });
 });
 
-test('a quoted word reads back as itself', { tags: 'long' }, () => {
+test('a quoted word reads back as itself', { tags: 'long' }, async () => {
   const text = fc.string({ unit: 'binary', maxLength: 40 }).map((word) => word.replaceAll('\r', '').replaceAll('\0', ''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { maxLength: 6 }), (list) => {
       // An assignment in front would not be a word: NAME=… is one only unquoted.
       expect(words(['etcdctl', ...list.map(quoteWord)].join(' '))).toEqual(['etcdctl', ...list]);

@@ -1,5 +1,5 @@
 /** Tests Tab completion by example. A bar marks the cursor. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CompletionData, commonPrefix, complete, EMPTY_COMPLETION_DATA, tokenize } from '../../../src/console/index.ts';
 import { scaled } from '../../scale.ts';
@@ -149,7 +149,7 @@ test('common prefix', () => {
   expect(commonPrefix(['🔑', '🔒'])).toBe('');
 });
 
-test('a candidate is one word, and never throws', { tags: 'long' }, () => {
+test('a candidate is one word, and never throws', { tags: 'long' }, async () => {
   const line = fc.array(
     fc.constantFrom(
       'get',
@@ -176,7 +176,7 @@ test('a candidate is one word, and never throws', { tags: 'long' }, () => {
       maxLength: 8,
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(line, fc.nat(20), (parts, at) => {
       const text = parts.join('');
       const { from, to, candidates } = complete(text, Math.min(at, text.length), KNOWN);

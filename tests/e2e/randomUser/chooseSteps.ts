@@ -112,7 +112,7 @@ function draw(prng: Prng, { controls, canScroll, canGoBack, canGoForward }: Obse
   const groups = [...new Set(controls.map(({ group }) => group))];
   const isInPopup = groups.includes('popup') && chance(prng, 4, 5);
   const hasPrompt = controls.some(({ kind }) => kind === 'prompt');
-  function useControl(): Step {
+  function operateControl(): Step {
     const chosenGroup = isInPopup ? 'popup' : pick(prng, groups);
     const { name, kind, isFocusable } = pick(
       prng,
@@ -124,7 +124,7 @@ function draw(prng: Prng, { controls, canScroll, canGoBack, canGoForward }: Obse
     return [isFocusable && chance(prng, 1, 4) ? 'enter' : 'click', name];
   }
   const choices: readonly (readonly [weight: number, steps: () => Step])[] = [
-    [controls.length === 0 ? 0 : isInPopup ? 200 : 45, useControl],
+    [controls.length === 0 ? 0 : isInPopup ? 200 : 45, operateControl],
     [hasPrompt ? 10 : 0, () => ['type', pick(prng, [`put ${marker} 1`, `get ${marker}`])]],
     [hasPrompt ? 5 : 0, () => ['type', pick(prng, COMMANDS)]],
     [hasPrompt ? 0 : 5, () => ['press', '/']],

@@ -76,7 +76,7 @@ describe('hashKv', () => {
     };
     for (const revision of [500, 1000, 1500, 1900, 1999]) {
       must(compact(kv, revision));
-      for (let isPending = true; isPending; ) {
+      for (let isPending = true; isPending;) {
         recordHashes();
         ({ isPending } = compactStep(kv, 1));
       }

@@ -1,5 +1,5 @@
 /** Compares key histories and watcher backlogs with a naive list of all writes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   compact,
@@ -25,8 +25,8 @@ const operation = fc.oneof(
 
 const everything = { key: '\0', rangeEnd: '\0' };
 
-test('a history matches a read at every readable revision, before and after the sweep', { tags: 'long' }, () => {
-  fc.assert(
+test('a history matches a read at every readable revision, before and after the sweep', { tags: 'long' }, async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 1, maxLength: 40 }), (operations) => {
       const kv = createKv();
       for (const step of operations) apply(kv, step);

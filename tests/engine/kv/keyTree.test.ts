@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { below, createPrng, next, type Prng, pick } from '../../../src/base/index.ts';
 import {
@@ -43,7 +43,7 @@ describe('the index and a sorted map agree', () => {
   test.each([
     ['numbers', MANY],
     ['words that begin alike', WORDS],
-  ])('random order: %s', (_, keys) => {
+  ])('random order: %s', async (_, keys) => {
     const property = fc.property(fc.nat(), (seed) => {
       const prng = createPrng(seed, 'keyTree');
       const pairs: Pair[] = [{ kv: createKv(), values: new Map() }];
@@ -57,7 +57,7 @@ describe('the index and a sorted map agree', () => {
         for (const each of pairs) check(prng, each, keys);
       }
     });
-    fc.assert(property, { numRuns: scaled(1), endOnFailure: true });
+    await fc.assert(property, { numRuns: scaled(1), endOnFailure: true });
   });
 
   test('keys in an emptied range are routed to a neighbouring node', () => {

@@ -70,7 +70,7 @@ test('any of 5000 versions is reached in a few dozen steps, also after the oldes
     return maxSteps;
   };
   expect(worst()).toBeLessThan(60);
-  for (let next: number | undefined = 0; next !== undefined; ) next = sweepChunk(log, owner, next, 2000, () => false).next;
+  for (let next: number | undefined = 0; next !== undefined;) next = sweepChunk(log, owner, next, 2000, () => false).next;
   expect(worst()).toBeLessThan(60);
   let again: Version = newest;
   for (let version = COUNT + 1; version <= COUNT + 3000; version++) again = append(log, owner, again, 'key', version, 20);

@@ -295,7 +295,7 @@ function run(world: World, bits: number, messages: number, candidate: number | u
   }
   const isRunning = (one: MemberId) => running.some((process) => process.id === one);
   let left = messages;
-  for (let isBusy = true; isBusy && left > 0; ) {
+  for (let isBusy = true; isBusy && left > 0;) {
     for (const process of running) settle(world, process);
     const now = world.wire.filter((message) => isRunning(message.from) && isRunning(message.to));
     world.wire = world.wire.filter((message) => !now.includes(message));

@@ -1,5 +1,5 @@
 /** Tests config validation, entry sizes, conf change encoding, and text formats. Titles cite the upstream tests in checklist.ts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quoteGo, toId64, utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
 import { countWithin } from '../../../src/engine/raft/entry.ts';
@@ -139,7 +139,7 @@ describe('conf changes as bytes', () => {
     expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChangeV2', padded))).toEqual(general);
   });
 
-  test('a change round-trips with any ids', { tags: 'long' }, () => {
+  test('a change round-trips with any ids', { tags: 'long' }, async () => {
     const types = ['ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfChangeUpdateNode', 'ConfChangeAddLearnerNode'] as const;
     const transitions = [
       'ConfChangeTransitionAuto',
@@ -153,7 +153,7 @@ describe('conf changes as bytes', () => {
     const contexts = fc.option(fc.constantFrom('', '\x80\x00', 'c'.repeat(200)), { nil: undefined });
     const operation = fc.record({ type: fc.constantFrom(...types), nodeId: ids64.map(toId64) });
     const operations = fc.array(operation, { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         operation,
         ids64.map(toId64),

@@ -1,5 +1,5 @@
 /** Tests the Raft log across stable and unstable entries. The tables follow the upstream tests of the same names (checklist.ts). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   appendToStorage,
@@ -478,8 +478,8 @@ describe('slices', () => {
 
   test('TestSlice: returns the longest prefix within the size, and at least one entry, across stable and unstable entries', {
     tags: 'long',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(arbitrary, (given) => {
         const { log, lo, hi, max } = sliceCase(given);
         expect(indexes(logSlice(log, lo, hi, max))).toEqual(referenceSlice(lo, hi, max));
@@ -503,8 +503,8 @@ describe('slices', () => {
     expect(indexes(logSlice(log, 2, 4, size - 1))).toEqual([2]);
   });
 
-  test('TestScan: pages of any size visit the same entries as a slice, once each, and stop on request', () => {
-    fc.assert(
+  test('TestScan: pages of any size visit the same entries as a slice, once each, and stop on request', async () => {
+    await fc.assert(
       fc.property(arbitrary, fc.nat(12), (given, stop) => {
         const { log, lo, hi, max } = sliceCase(given);
         const seen: number[] = [];

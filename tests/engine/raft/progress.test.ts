@@ -1,5 +1,5 @@
 /** Tests a peer's progress and its in-flight window. The tables follow the upstream tests (checklist.ts). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { describeProgress, type Progress } from '../../../src/engine/raft/index.ts';
 import {
@@ -250,9 +250,9 @@ describe('the window', () => {
 
   test('TestInflightsAdd, TestInflightFreeTo, TestInflightsFull: it behaves as a plain list does, and so does its copy', {
     tags: 'long',
-  }, () => {
+  }, async () => {
     const script = fc.array(fc.tuple(fc.boolean(), fc.nat(12)), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), fc.nat(60), script, (size, maxBytes, steps) => {
         let inflights = createInflights(size, maxBytes);
         let list: [number, number][] = [];

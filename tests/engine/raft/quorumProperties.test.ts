@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../../../src/base/index.ts';
 import {
@@ -45,8 +45,8 @@ const ballots = fc
   .map((list) => new Map(list.map(([n, yes]) => [id(n), yes])));
 
 describe('quorum', () => {
-  test('TestQuick: the committed index is the highest that more than half have reached', () => {
-    fc.assert(
+  test('TestQuick: the committed index is the highest that more than half have reached', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 11 }), (acks) => {
         const expected = acks.length === 0 ? Number.POSITIVE_INFINITY : slowCommitted(acks);
         expect(quorumIndex(etcdRules, acks.slice(), acks.length)).toBe(expected);
@@ -55,11 +55,11 @@ describe('quorum', () => {
     );
   });
 
-  test('TestQuick: the same holds for many voters, where quickselect is used', () => {
+  test('TestQuick: the same holds for many voters, where quickselect is used', async () => {
     const many = fc
       .integer({ min: 1, max: 20_000 })
       .chain((max) => fc.array(fc.integer({ min: 0, max }), { minLength: 20, maxLength: 300 }));
-    fc.assert(
+    await fc.assert(
       fc.property(many, (acks) => {
         const scratch = [...acks, 0, 99_999];
         expect(quorumIndex(etcdRules, scratch, acks.length)).toBe(slowCommitted(acks));
@@ -73,8 +73,8 @@ describe('quorum', () => {
     expect(quorumIndex(etcdRules, [5, 4, 3, 99, 99], 3)).toBe(4);
   });
 
-  test('the vote result matches an enumeration of all outcomes of the missing votes', () => {
-    fc.assert(
+  test('the vote result matches an enumeration of all outcomes of the missing votes', async () => {
+    await fc.assert(
       fc.property(voterSet, ballots, (voters, votes) => {
         expect(voteResult(etcdRules, voters, votes)).toBe(slowVote(voters, votes));
       }),
@@ -82,8 +82,8 @@ describe('quorum', () => {
     );
   });
 
-  test('a joint vote combines both halves, in either order', () => {
-    fc.assert(
+  test('a joint vote combines both halves, in either order', async () => {
+    await fc.assert(
       fc.property(voterSet, voterSet, ballots, (one, other, votes) => {
         const results = [slowVote(one, votes), slowVote(other, votes)];
         const expected = results.includes('VoteLost') ? 'VoteLost' : results.includes('VotePending') ? 'VotePending' : 'VoteWon';
@@ -94,9 +94,9 @@ describe('quorum', () => {
     );
   });
 
-  test('a joint index, of logs or of reads, is the highest that both halves have reached', () => {
+  test('a joint index, of logs or of reads, is the highest that both halves have reached', async () => {
     const matchIndexes = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 12, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(voterSet, voterSet, matchIndexes, (one, other, indexes) => {
         const ack = (voter: MemberId) => indexes[Number(`0x${voter}`) - 1] ?? 0;
         const halves = [one, other].filter((half) => half.length > 0).map((half) => slowCommitted(half.map(ack)));
@@ -113,9 +113,9 @@ describe('quorum', () => {
     );
   });
 
-  test('a quorum is active if the active voters could win an election in both halves', () => {
+  test('a quorum is active if the active voters could win an election in both halves', async () => {
     const active = fc.array(fc.boolean(), { minLength: 12, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(voterSet, voterSet, active, fc.nat(12), (one, other, flags, learners) => {
         const isActive = (id: MemberId) => flags[Number(`0x${id}`) - 1] ?? false;
         const votes = (half: readonly MemberId[]) => new Map(half.map((voter) => [voter, isActive(voter)]));
@@ -151,8 +151,8 @@ const start = fc
   .map((operations) => applyOneByOne(applyOneByOne(emptyMembership, [add(1)]), operations));
 
 describe('configuration changes', () => {
-  test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', () => {
-    fc.assert(
+  test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', async () => {
+    await fc.assert(
       fc.property(start, fc.array(operation, { minLength: 1, maxLength: 8 }), (from, operations) => {
         const oneByOne = shape(applyOneByOne(from, operations));
         for (const autoLeave of [false, true]) {
@@ -184,9 +184,9 @@ describe('configuration changes', () => {
     expect(JSON.stringify(from)).toBe(before);
   });
 
-  test('TestRestore: ConfState → configuration → ConfState is a round trip', () => {
+  test('TestRestore: ConfState → configuration → ConfState is a round trip', async () => {
     const pool = fc.shuffledSubarray([1, 2, 3, 4, 5, 6, 7, 8, 9]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         pool,
         pool,

@@ -5,7 +5,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { etcdRules, type Raft, type RaftRules } from '../../../src/engine/raft/index.ts';
@@ -77,26 +77,30 @@ function report(run: fc.RunDetails<[Scenario, Action[]]>): void {
   throw new Error(`${label}\n${describeScript(scenario, script)}`, { cause: run.errorInstance });
 }
 
+const reporter = () => ({ onAllRunsComplete: report });
+
 describe('under random faults', () => {
-  test('TestLogSlice, TestEntryID: no safety property is violated', () => {
+  test('TestLogSlice, TestEntryID: no safety property is violated', async () => {
     const seen = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(scenarios, scripts, (scenario, script) => {
         const { checker } = play(createWorld(scenario, etcdRules), script);
         for (const [what, count] of Object.entries(checker.seen)) seen.set(what, (seen.get(what) ?? 0) + count);
       }),
-      { numRuns: SCRIPTS, reporter: report },
+      { numRuns: SCRIPTS, plugins: [reporter] },
     );
     // Coverage check: each kind of event occurred often enough.
     for (const [what, count] of seen) expect([what, count]).toEqual([what, expect.toSatisfy((n: number) => n > SCRIPTS / 20)]);
     expect(seen.size).toBe(8);
   });
 
-  test('a failing script is shrunk and printed', () => {
+  test('a failing script is shrunk and printed', async () => {
     const wrong = { ...etcdRules, isVoteFree: () => true };
     const property = fc.property(scenarios, scripts, (scenario, script) => void play(createWorld(scenario, wrong), script));
-    const failing = () => fc.assert(property, { numRuns: SCRIPTS, reporter: report });
-    expect(failing).toThrow(/^script \d+ of PROPERTY_SEED=\d+, shortened \d+ times\n\{"voters":3.*\}(\n\{"do":".*\}){2,25}$/);
+    const failing = fc.assert(property, { numRuns: SCRIPTS, plugins: [reporter] });
+    await expect(failing).rejects.toThrow(
+      /^script \d+ of PROPERTY_SEED=\d+, shortened \d+ times\n\{"voters":3.*\}(\n\{"do":".*\}){2,25}$/,
+    );
   });
 });
 
@@ -177,8 +181,8 @@ const injectedBugs: readonly InjectedBug[] = [
   },
 ];
 
-test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, injectBug, firstScript = 0 }) => {
-  const run = fc.check(
+test.each(injectedBugs)('a violation is detected if $name', async ({ broken, rules, injectBug, firstScript = 0 }) => {
+  const run = fc.assert(
     fc.property(
       scenarios,
       scripts,
@@ -186,6 +190,5 @@ test.each(injectedBugs)('a violation is detected if $name', ({ broken, rules, in
     ),
     { numRuns: scaled(20_000), endOnFailure: true, path: String(PROPERTY_SEED === 1 ? firstScript : 0) },
   );
-  expect(run.failed).toBe(true);
-  expect(String(run.errorInstance)).toMatch(broken);
+  await expect(run).rejects.toMatchObject({ cause: { message: expect.stringMatching(broken) } });
 });

@@ -77,7 +77,7 @@ function deliveredMessages({ run }: History): Map<number, unknown> {
     return result;
   };
   const steps = advance(kernel, now, 'oneByOne');
-  for (let step = steps.next(); step.done !== true; ) step = steps.next(step.value.map(execute));
+  for (let step = steps.next(); step.done !== true;) step = steps.next(step.value.map(execute));
   return delivered;
 }
 

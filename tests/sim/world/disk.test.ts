@@ -1,5 +1,5 @@
 /** A disk merges its durable records, which changes neither its positions nor what a member boots from. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { type Entry, makeEntry } from '../../../src/engine/raft/index.ts';
@@ -15,8 +15,8 @@ function contentsOf(records: readonly DiskRecord[]): string {
   return JSON.stringify([log, records.findLast(({ type }) => type === 'hardState')]);
 }
 
-test('a crash leaves the synced log and hard state, in far fewer records', () => {
-  fc.assert(
+test('a crash leaves the synced log and hard state, in far fewer records', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 40, max: 300 }), fc.integer({ min: 0, max: 3 }), (overwriteEvery, lag) => {
       const disk = createDisk();
       const written: DiskRecord[] = [];

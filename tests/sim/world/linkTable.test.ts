@@ -1,5 +1,5 @@
 /** Link tables and connected components, checked against a naive transitive closure. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { connectedComponents, isCut, isLinked, linkIndex, linkTable, MAX_MEMBERS } from '../../../src/sim/index.ts';
 
@@ -18,10 +18,10 @@ describe('links', () => {
     expect([isLinked(cut, 2, 5), isLinked(cut, 5, 2), isLinked(cut, 2, 3)]).toEqual([false, false, true]);
   });
 
-  it('separate members exactly where no path of two-way links exists', { tags: 'long' }, () => {
+  it('separate members exactly where no path of two-way links exists', { tags: 'long' }, async () => {
     const size = MAX_MEMBERS * MAX_MEMBERS;
     const cuts = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: size, maxLength: size });
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, fc.subarray(PLACES), (drawn, members) => {
         const cut = drawn.map((one) => one > 0);
         const reaches = new Set(members.map((member) => `${member} ${member}`));

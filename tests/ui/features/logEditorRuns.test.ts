@@ -1,5 +1,5 @@
 /** The log editor's verdicts agree with what happens in a run that starts from its logs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyzeFigure, candidaciesOf, FIGURE_7, FIGURE_8, type Figure, type Terms } from '../../../src/figures/index.ts';
 import { type Action, clusterKindOf, MILLISECOND } from '../../../src/sim/index.ts';
@@ -46,7 +46,7 @@ const timeout = (member: number): Action => ({ type: 'electionTimeout', members:
 const seeds = fc.integer({ min: 1, max: 99 });
 const options = { seed: PROPERTY_SEED, numRuns: scaled(20) };
 
-it('gives each candidate exactly the votes of its verdict, under the rules of the paper', () => {
+it('gives each candidate exactly the votes of its verdict, under the rules of the paper', async () => {
   const property = fc.property(figures, seeds, (figure, seed) => {
     const { verdict, scenario, frameAfter } = start(figure, seed);
     expect(clusterKindOf(scenario)).toBe('paper');
@@ -56,10 +56,10 @@ it('gives each candidate exactly the votes of its verdict, under the rules of th
       expect(members[member - 1]?.role === 'leader').toBe(canWin);
     }
   });
-  fc.assert(property, { ...options, examples: [FIGURE_7, FIGURE_8].map((figure): [Figure, number] => [figure, 1]) });
+  await fc.assert(property, { ...options, examples: [FIGURE_7, FIGURE_8].map((figure): [Figure, number] => [figure, 1]) });
 });
 
-it('never elects a leader that lacks a safe entry, whoever times out and whoever is down', () => {
+it('never elects a leader that lacks a safe entry, whoever times out and whoever is down', async () => {
   let leaderCount = 0;
   const attempts = fc.array(fc.record({ candidate: fc.nat(), down: fc.nat() }), { minLength: 1, maxLength: 3 });
   const property = fc.property(figures, seeds, attempts, (figure, seed, chosen) => {
@@ -81,7 +81,7 @@ it('never elects a leader that lacks a safe entry, whoever times out and whoever
       leaderCount += leaders.length;
     }
   });
-  fc.assert(property, { ...options, numRuns: scaled(60) });
+  await fc.assert(property, { ...options, numRuns: scaled(60) });
   expect(leaderCount).toBeGreaterThan(5);
 });
 

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
 import { scaled } from '../../scale.ts';
@@ -12,7 +12,7 @@ beforeEach(() => void vi.useFakeTimers());
 
 it('commits the latest value of every key, whichever attempts fail', async () => {
   const write = fc.record({ key: fc.constantFrom('a', 'b'), value: fc.option(fc.nat(), { nil: undefined }), waitMs: fc.nat(500) });
-  const property = fc.asyncProperty(fc.array(write), fc.array(fc.boolean()), async (writes, failures) => {
+  const property = fc.property(fc.array(write), fc.array(fc.boolean()), async (writes, failures) => {
     const stored = new Map<string, number | undefined>();
     const expected = new Map<string, number | undefined>();
     const attempts = failures.values();

@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
 import { openUserFiles } from '../../../src/ui/app/files/openUserFiles.ts';
@@ -93,7 +93,7 @@ test('of several overlapping requests, the last one is on the page', async () =>
   }
   expect(new Set(alone.values()).size).toBe(alone.size);
   const requests = fc.array(fc.tuple(fc.constantFrom(...alone.keys()), fc.nat(3)), { minLength: 2, maxLength: 3 });
-  const property = fc.asyncProperty(requests, async (list) => {
+  const property = fc.property(requests, async (list) => {
     let last: unknown;
     for (const [name, turns] of list) {
       for (let turn = 0; turn < turns; turn++) await setImmediate();

@@ -28,7 +28,7 @@ function open(settings: Partial<Scenario> = {}) {
   /** Lets time pass, and returns the different texts that `read` gives meanwhile. */
   async function watch(ms: number, read = () => '', strideMs = 20): Promise<string[]> {
     const texts: string[] = [];
-    for (const end = run.live() + ms * MILLISECOND; run.live() < end; ) {
+    for (const end = run.live() + ms * MILLISECOND; run.live() < end;) {
       await run.advanceTo(run.live() + strideMs * MILLISECOND);
       texts.push(read());
     }

@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FAULT_KINDS, planRun } from '../../../src/cli/sim/randomPlan.ts';
 import { digestsAt, freshScenario, leasesAt, replayHistory, SECOND, watchesAt } from '../../../src/sim/index.ts';
@@ -33,8 +33,8 @@ function contentOf(checkpoint: Checkpoint): unknown {
   };
 }
 
-test('a history from a checkpoint matches that of the whole run', () => {
-  fc.assert(
+test('a history from a checkpoint matches that of the whole run', async () => {
+  await fc.assert(
     fc.property(fc.nat(1_000), fc.integer({ min: 1, max: END }), fc.integer({ min: 1, max: END }), (seed, a, b) => {
       const at = Math.min(a, b);
       const later = Math.max(a, b);

@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { type Remote, wrap } from 'comlink';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -46,7 +46,7 @@ const invalidValue = fc.oneof(
 );
 
 describe('a member', () => {
-  it('answers every request once, with its number', () => {
+  it('answers every request once, with its number', async () => {
     const boot = bootRequest();
     const anyRequest = fc.oneof(
       anything,
@@ -71,7 +71,7 @@ describe('a member', () => {
     const seen = new Map<string, number>();
     let requestCount = 0;
     let boots = true;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyRequest, { minLength: 1, maxLength: 8 }), (requests) => {
         const answers: MemberResponse[] = [];
         const handleRequest = startMember((answer) => answers.push(structuredClone(answer)));
@@ -107,7 +107,7 @@ describe('a bus', () => {
     );
     let refused = 0;
     let requestCount = 0;
-    for (const message of fc.sample(advance, { numRuns: scaled(500) })) {
+    for (const message of await fc.sample(advance, { numRuns: scaled(500) })) {
       requestCount++;
       const before = bus.now;
       const answer = await bus.advance(message);
@@ -149,7 +149,7 @@ describe('a bus', () => {
     );
     const counts = { done: 0, refused: 0, thrown: 0 };
     let call = 1;
-    for (const input of fc.sample(action, { numRuns: scaled(400) })) {
+    for (const input of await fc.sample(action, { numRuns: scaled(400) })) {
       const message = numbered(input, () => ++call);
       await bus.control.act(message as Action).then(
         () => counts.done++,
@@ -200,7 +200,7 @@ describe('a historian', () => {
     const run = createInlineRun(scenario);
     advanceInline(run, 2 * SECOND);
     const { hash } = await historian.replay([], 2 * SECOND);
-    const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), invalidValue, invalidValue), {
+    const questions = await fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), invalidValue, invalidValue), {
       numRuns: scaled(200),
     });
     let refused = 0;

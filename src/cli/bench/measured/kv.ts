@@ -86,6 +86,7 @@ function measureAtSize(size: number): BenchFigure[] {
             start();
             for (let i = 0; i < 20_000; i++) {
               const from = nextKey();
+              // biome-ignore lint/complexity/useMathMinMax: keys are strings
               expectCount(range(kv, rangeOptions(from < last ? from : last, '\0', 100)), 100);
             }
             return 20_000;
@@ -222,7 +223,7 @@ function measureCompaction(): BenchFigure[] {
     let pause = 0;
     const { ms } = timed(() => {
       compact(kv, currentRevision(kv));
-      for (let isPending = true; isPending; ) {
+      for (let isPending = true; isPending;) {
         const step = timed(() => compactStep(kv, COMPACTION_STEP));
         pause = Math.max(pause, step.ms);
         ({ isPending } = step.value);

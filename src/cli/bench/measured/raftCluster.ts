@@ -80,7 +80,7 @@ export function proposeAndApply(cluster: BenchCluster, count: number, data: stri
 /** Handles Readys until no member has one. */
 export function settle(cluster: BenchCluster): void {
   const { members, byId, applied, unreachable } = cluster;
-  for (let isBusy = true; isBusy; ) {
+  for (let isBusy = true; isBusy;) {
     isBusy = false;
     for (let i = 0; i < members.length; i++) {
       const raft = members[i] as Raft; // i < length

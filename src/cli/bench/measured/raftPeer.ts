@@ -111,7 +111,7 @@ export function createPeerCluster(peer: PeerModules, count: number): MeasuredClu
   const leader = nodes[0] as PeerNode; // there is always one
 
   const settle = () => {
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       isBusy = false;
       for (let i = 0; i < nodes.length; i++) {
         const node = nodes[i] as PeerNode; // i < length

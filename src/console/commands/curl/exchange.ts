@@ -124,8 +124,7 @@ function* withDeadline(steps: Steps<HttpEnd>, until: number): Steps<HttpEnd> {
       continue;
     }
     // Let handlers that catch interrupts clean up after the disconnected client.
-    if (catchesInterrupt)
-      for (step = steps.next({ type: 'interrupted' }); step.done !== true; ) step = steps.next(yield step.value);
+    if (catchesInterrupt) for (step = steps.next({ type: 'interrupted' }); step.done !== true;) step = steps.next(yield step.value);
     return 'timedOut';
   }
   return step.value;

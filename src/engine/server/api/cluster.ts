@@ -77,12 +77,7 @@ export interface MemberReplaceRequest {
 export type MemberReplaceResponse = Omit<MemberAddResponse, 'type'> & { readonly type: 'memberReplace' };
 
 export type ClusterRequest =
-  | MemberListRequest
-  | MemberAddRequest
-  | MemberRemoveRequest
-  | MemberUpdateRequest
-  | MemberPromoteRequest
-  | MemberReplaceRequest;
+  MemberListRequest | MemberAddRequest | MemberRemoveRequest | MemberUpdateRequest | MemberPromoteRequest | MemberReplaceRequest;
 export type ClusterResponse =
   | MemberListResponse
   | MemberAddResponse

@@ -50,8 +50,7 @@ export type ApiResponse = UnaryResponse | StreamResponse;
 
 /** How a unary call ended. */
 export type CallOutcome =
-  | { readonly ok: true; readonly response: UnaryResponse }
-  | { readonly ok: false; readonly error: ApiError };
+  { readonly ok: true; readonly response: UnaryResponse } | { readonly ok: false; readonly error: ApiError };
 
 /** etcdctl's symbol for each result that a compare can ask for. */
 export const COMPARE_OPERATORS = { equal: '=', notEqual: '!=', greater: '>', less: '<' } as const;

@@ -71,14 +71,6 @@ export interface LeaseLeasesResponse {
 }
 
 export type LeaseRequest =
-  | LeaseGrantRequest
-  | LeaseRevokeRequest
-  | LeaseKeepAliveRequest
-  | LeaseTimeToLiveRequest
-  | LeaseLeasesRequest;
+  LeaseGrantRequest | LeaseRevokeRequest | LeaseKeepAliveRequest | LeaseTimeToLiveRequest | LeaseLeasesRequest;
 export type LeaseResponse =
-  | LeaseGrantResponse
-  | LeaseKeepAliveResponse
-  | LeaseTimeToLiveResponse
-  | LeaseLeasesResponse
-  | HeaderOnlyResponse<'leaseRevoke'>;
+  LeaseGrantResponse | LeaseKeepAliveResponse | LeaseTimeToLiveResponse | LeaseLeasesResponse | HeaderOnlyResponse<'leaseRevoke'>;

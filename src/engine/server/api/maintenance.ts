@@ -126,13 +126,7 @@ export interface SnapshotResponse {
 
 /** The unary maintenance requests. */
 export type MaintenanceRequest =
-  | StatusRequest
-  | HashRequest
-  | HashKvRequest
-  | AlarmRequest
-  | DefragmentRequest
-  | MoveLeaderRequest
-  | DowngradeRequest;
+  StatusRequest | HashRequest | HashKvRequest | AlarmRequest | DefragmentRequest | MoveLeaderRequest | DowngradeRequest;
 export type MaintenanceResponse =
   | StatusResponse
   | HashResponse

@@ -32,11 +32,7 @@ export type Shutdown =
 
 /** Requests that become a conf change. */
 export type MembershipChangeRequest =
-  | MemberAddRequest
-  | MemberRemoveRequest
-  | MemberUpdateRequest
-  | MemberPromoteRequest
-  | MemberReplaceRequest;
+  MemberAddRequest | MemberRemoveRequest | MemberUpdateRequest | MemberPromoteRequest | MemberReplaceRequest;
 
 /** A conf change that a client or peer is waiting for. Only the client's deadline limits the wait. */
 export interface PendingConfiguration {

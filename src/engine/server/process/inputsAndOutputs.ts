@@ -79,8 +79,7 @@ export type LeaderAnswer =
   | { readonly type: 'leaseTimeToLive'; readonly ttl: number; readonly grantedTtl: number; readonly keys: readonly Bytes[] };
 
 export type LeaderOutcome =
-  | { readonly ok: true; readonly answer: LeaderAnswer }
-  | { readonly ok: false; readonly code: ApiErrorCode };
+  { readonly ok: true; readonly answer: LeaderAnswer } | { readonly ok: false; readonly code: ApiErrorCode };
 
 /** Messages between members outside the Raft protocol. etcd sends these over peer HTTP. */
 export type PeerMessage =

@@ -32,7 +32,7 @@ export function firstDifference(left: RecordedRun, right: RecordedRun): number |
   // Equal rows fold into equal frames.
   let equalRows = 0;
   while (equalRows < Math.min(a.count, b.count) && deepEqual(recordedRow(a, equalRows), recordedRow(b, equalRows))) equalRows++;
-  for (let time = Math.min(timeAt(a, equalRows), timeAt(b, equalRows)); time < Math.min(firstAction, a.live, b.live); ) {
+  for (let time = Math.min(timeAt(a, equalRows), timeAt(b, equalRows)); time < Math.min(firstAction, a.live, b.live);) {
     const { members, linksDiffer, callsDiffer } = frameDifferences(project(builderA, time), project(builderB, time));
     if (members.length > 0 || linksDiffer || callsDiffer) return time;
     time = Math.min(timeAt(a, builderA.fold.position), timeAt(b, builderB.fold.position));

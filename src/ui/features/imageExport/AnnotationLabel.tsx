@@ -28,5 +28,5 @@ function abbreviate(text: string): string {
   const sentence = /^.{8,}?([.!?](?= )|[。！？])/u.exec(line)?.[0] ?? line;
   if (sentence.length <= MAX_BRIEF_LENGTH) return sentence;
   const end = line.lastIndexOf(' ', MAX_BRIEF_LENGTH);
-  return `${line.slice(0, end > MAX_BRIEF_LENGTH / 2 ? end : MAX_BRIEF_LENGTH / 2).replace(/[\s.,;:–-]+$/, '')} …`;
+  return `${line.slice(0, Math.max(end, MAX_BRIEF_LENGTH / 2)).replace(/[\s.,;:–-]+$/, '')} …`;
 }

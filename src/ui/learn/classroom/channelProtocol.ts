@@ -52,8 +52,7 @@ export type PresenterCommand =
 
 /** From the projector to the notes. 'ended': the class has ended. */
 export type ProjectorMessage =
-  | { readonly type: 'state'; readonly projectorState: ProjectorState }
-  | { readonly type: 'hello' | 'ended' };
+  { readonly type: 'state'; readonly projectorState: ProjectorState } | { readonly type: 'hello' | 'ended' };
 
 /** A window message from the notes. Unlike the channel, it can pass on the key press that full screen requires. */
 export const FULL_SCREEN_REQUEST = 'etcdscope full screen';

@@ -1,5 +1,5 @@
 /** Tests the validation, conditions and execution of transactions through a member. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { toId64 } from '../../../../src/base/index.ts';
 import type { Compare, TxnOperation, TxnRequest, TxnResponse } from '../../../../src/engine/server/index.ts';
@@ -173,7 +173,7 @@ test('without a quorum a read-only transaction waits for its round, and a serial
   expect(outcomeOf(three, second)).toBe('timeout');
 });
 
-test('random transactions of puts and deletes never change a key twice, and members agree', { tags: 'long' }, () => {
+test('random transactions of puts and deletes never change a key twice, and members agree', { tags: 'long' }, async () => {
   const key = fc.constantFrom('a', 'b', 'c', 'd');
   const operation: fc.Arbitrary<TxnOperation> = fc.letrec<{ one: TxnOperation }>((tie) => ({
     one: fc.oneof(
@@ -188,7 +188,7 @@ test('random transactions of puts and deletes never change a key twice, and memb
   })).one;
   const three = createLedCluster(3);
   let done = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 4 }), (operations) => {
       const before = memberOf(three, 1).kv.revision;
       const outcome = call(three, 2, txn([], operations)); // the store itself asserts that a key changes once

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64 } from '../../../../src/base/index.ts';
 import { requestSize } from '../../../../src/engine/server/codec/messageSize.ts';
@@ -108,9 +108,9 @@ const request = fc.oneof(
   auth,
 );
 
-test('a command round-trips through an entry', () => {
+test('a command round-trips through an entry', async () => {
   const types = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(request, id, bytes, fc.nat(), (drawn, requestId, user, revision) => {
       const command = { requestId, request: drawn as LoggedRequest, auth: { user, revision } };
       types.add(command.request.type);
@@ -124,8 +124,8 @@ test('a command round-trips through an entry', () => {
 /** Request types whose logged form differs from the client's message. */
 const REWRITTEN = ['authenticate', 'authUserAdd', 'authUserChangePassword', 'leaseCheckpoint', 'downgradeInfo'];
 
-test('an encoded request has the size that was computed on arrival', () => {
-  fc.assert(
+test('an encoded request has the size that was computed on arrival', async () => {
+  await fc.assert(
     fc.property(request, id, (drawn, requestId) => {
       fc.pre(!REWRITTEN.includes(drawn.type));
       const apiRequest = drawn as LoggedRequest & ApiRequest;

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Bytes } from '../../../../src/base/index.ts';
 import { bcryptMatches, toId64, ZERO_ID } from '../../../../src/base/index.ts';
@@ -414,7 +414,7 @@ test('a token from a login that a member has not applied yet makes the request w
   expect(must(outcomeOf(cluster, waiting), 'range').kvs).toEqual([]);
 });
 
-test('a range is allowed exactly if every key in it is', () => {
+test('a range is allowed exactly if every key in it is', async () => {
   const letter = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
   const end = fc.constantFrom('', '\0', 'b', 'd', 'f', 'g');
   const permission = fc.record({ access: fc.constantFrom('read' as const, 'write' as const), key: letter, rangeEnd: end });
@@ -422,7 +422,7 @@ test('a range is allowed exactly if every key in it is', () => {
   // The samples include keys between any two letters and beyond the last.
   const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].flatMap((k) => [k, `${k}\0`, `${k}x`]);
   let allowed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(permission, { maxLength: 4 }), letter, end, (permissions, key, rangeEnd) => {
       const keysInRange = keys.filter((one) => within(one, key, rangeEnd));
       fc.pre(keysInRange.length > 0);

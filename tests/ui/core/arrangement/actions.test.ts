@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The reducer's actions on the views, the console, the panels and maximized regions, and the stored time view. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadLesson, runWithChallenge } from '../../../../src/lessons/index.ts';
 import { isViewShown } from '../../../../src/ui/core/arrangement/arrange.ts';
@@ -45,7 +45,7 @@ test('the selection ends with the user’s run, but outlasts an activity', () =>
   });
 });
 
-test('the console and the views never open or close each other', () => {
+test('the console and the views never open or close each other', async () => {
   const { constantFrom: oneOf } = fc;
   const action = fc.oneof<fc.Arbitrary<OpenedAction>[]>(
     fc.record({ type: oneOf('setConsoleOpen'), isOpen: fc.boolean() }),
@@ -57,7 +57,7 @@ test('the console and the views never open or close each other', () => {
   const size = oneOf(LAPTOP, TALL, WIDE, PHONE, { width: 1280, height: 551 });
   const stored = fc.record({ view: oneOf('simple', undefined), hall: fc.boolean() });
   const run = openRun();
-  fc.assert(
+  await fc.assert(
     fc.property(size, stored, fc.array(action, { minLength: 10 }), (window, value, actions) => {
       const { dispatch, shown } = visit(window, { value }, run);
       for (const next of actions) {

@@ -4,7 +4,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import { VIEW_NAMES } from '../../../../src/runs/model/shownView.ts';
@@ -132,10 +132,10 @@ function act(page: Page, list: readonly OpenedAction[]): void {
   for (const action of list) page.dispatch(action);
 }
 
-test('every stop, row and note has its subject in view, whatever was open before', () => {
+test('every stop, row and note has its subject in view, whatever was open before', async () => {
   const run = openRun();
   for (const { enter, isOwn } of [...stops, ...rows, ...notes])
-    fc.assert(
+    await fc.assert(
       fc.property(size, stored, actions, activity, actions, (window, value, own, earlier, changes) => {
         const page = revisit(run, window, { value });
         act(page, own);
@@ -150,9 +150,9 @@ test('every stop, row and note has its subject in view, whatever was open before
     );
 });
 
-test('a stop has its subject in view whatever the user changed at another stop', () => {
+test('a stop has its subject in view whatever the user changed at another stop', async () => {
   const run = openRun();
-  fc.assert(
+  await fc.assert(
     fc.property(
       size,
       oneOf(...STOPS),
@@ -172,9 +172,9 @@ test('a stop has its subject in view whatever the user changed at another stop',
   );
 });
 
-test('entering and leaving an activity restores the arrangement and the stored settings', () => {
+test('entering and leaving an activity restores the arrangement and the stored settings', async () => {
   const run = openRun();
-  fc.assert(
+  await fc.assert(
     fc.property(size, stored, actions, activity, actions, (window, value, own, { enter, isOwn }, changes) => {
       const storage = { value };
       const page = revisit(run, window, storage);
@@ -193,9 +193,9 @@ test('entering and leaving an activity restores the arrangement and the stored s
   );
 });
 
-test('resizing there and back changes nothing', () => {
+test('resizing there and back changes nothing', async () => {
   const run = openRun();
-  fc.assert(
+  await fc.assert(
     fc.property(
       size,
       stored,

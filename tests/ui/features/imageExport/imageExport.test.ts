@@ -1,5 +1,5 @@
 /** Image export: canvas calls are recorded as a display list, any text gives a well-formed SVG, and the timeline is cropped. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createCanvasRecorder } from '../../../../src/ui/components/image/canvasRecorder.ts';
 import {
@@ -116,12 +116,12 @@ describe('paths and colours', () => {
 });
 
 describe('the SVG file', () => {
-  it('is well-formed for any text', { tags: 'long' }, () => {
+  it('is well-formed for any text', { tags: 'long' }, async () => {
     const anyText = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 40 }),
       fc.constantFrom('</text><script>', '&amp;', '"\'<!--', ']]>'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anyText, anyText, (text, title) => {
         const svg = toSvg(displayListOf([textItem(text)], title), [], 1920);
         const outside = svg.replace(/<\/?[a-zA-Z][^<>]*>/g, '');

@@ -3,7 +3,7 @@
  *
  * @module-tag long
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
@@ -19,8 +19,8 @@ import { createSceneRun } from '../../inlineRun.ts';
 const anyText = fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'grapheme', maxLength: 300 }));
 
 describe('a name', () => {
-  it('is normalized to one line that fits a title', () => {
-    fc.assert(
+  it('is normalized to one line that fits a title', async () => {
+    await fc.assert(
       fc.property(anyText, (typed) => {
         const title = normalizeName(typed);
         expect(title).toBe(title.trim());
@@ -38,9 +38,9 @@ describe('a name', () => {
     expect(normalizeName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
   });
 
-  it('gives a file name that is valid on every system', () => {
+  it('gives a file name that is valid on every system', async () => {
     const nameFor = (title: string) => fileNameOf({ title, end: 65_400_000, scenario: { members: 3 } });
-    fc.assert(
+    await fc.assert(
       fc.property(anyText, (title) => {
         const name = nameFor(title);
         expect(name).toMatch(/^[^./\\:*?"<>|\p{C}][^/\\:*?"<>|\p{C}]*\.etcdscope\.json$/u);

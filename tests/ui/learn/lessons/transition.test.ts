@@ -4,7 +4,7 @@
  * @module-tag long
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LOAD_TIMEOUT_MS } from '../../../../src/ui/learn/lessons/player/transition.ts';
 import { scaled } from '../../../scale.ts';
@@ -112,8 +112,8 @@ function checkNextLeadsOn(page: SimulatedPage): void {
   }
 }
 
-test('the latest request wins, nothing is lost, homework passes no open question, and Next leads on', () => {
-  fc.assert(
+test('the latest request wins, nothing is lost, homework passes no open question, and Next leads on', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...NAMES), fc.nat(8), actions, (name, step, list) => {
       const page = pageAt(name, step);
       for (const [action, n] of list) actAndCheck(page, action, n);

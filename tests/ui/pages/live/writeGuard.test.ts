@@ -2,7 +2,7 @@
 // simulated cluster.
 // @module-tag long
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { createInlineDriver, type InlineDriver } from '../../../../src/cli/transcript/inlineDriver.ts';
 import { type ConsoleTarget, collectRun, etcdctl } from '../../../../src/console/index.ts';
@@ -110,9 +110,9 @@ test('a lease revoke and a transaction with several deletes also ask for confirm
   expect(counts).toHaveLength(3);
 });
 
-test('requests classified as reads leave the cluster unchanged', () => {
+test('requests classified as reads leave the cluster unchanged', async () => {
   const types = new Set(
-    fc.sample(anyRequest, { numRuns: scaled(3_000) }).flatMap((request) => {
+    (await fc.sample(anyRequest, { numRuns: scaled(3_000) })).flatMap((request) => {
       if (request.type === 'watch' || request.type === 'snapshot') return [];
       return isReadOnly(request) ? request.type : [];
     }),

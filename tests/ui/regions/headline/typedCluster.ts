@@ -44,7 +44,7 @@ export function openCluster(members: number, settings: Partial<Scenario> = {}, {
     const lines: Fact[] = [];
     let shown = '';
     let explained: Frame | undefined;
-    for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
+    for (const end = run.live() + seconds * SECOND; run.live() < end;) {
       await run.advanceTo(run.live() + SECOND / 100);
       // As on the page, the headline is derived once for each discrete state.
       if (run.discreteFrame() === explained) continue;

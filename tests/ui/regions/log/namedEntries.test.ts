@@ -46,7 +46,7 @@ async function framesOf(script: string): Promise<ReadonlyMap<string, Frame>> {
     const [, client, line = ''] = /^(\d): (.*)/.exec(step) ?? [];
     if (client !== undefined) void consoles.shell(Number(client))?.enter(line);
     else if (step.startsWith('fault ')) fault(step.slice('fault '.length));
-    for (const end = run.live() + (Number(step) || 0.1) * SECOND; run.live() < end; ) {
+    for (const end = run.live() + (Number(step) || 0.1) * SECOND; run.live() < end;) {
       await run.advanceTo(run.live() + SECOND / 50);
       frames.set(headlineText(explain(run.frame())), run.frame());
     }

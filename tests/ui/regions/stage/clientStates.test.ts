@@ -28,7 +28,7 @@ function openCluster() {
     await consoles.faultsLoaded;
     void consoles.getState().shell(client)?.enter(line);
     const seen: unknown[] = [];
-    for (const end = run.live() + seconds * SECOND; run.live() < end; ) {
+    for (const end = run.live() + seconds * SECOND; run.live() < end;) {
       await run.advanceTo(run.live() + (seconds < 1 ? 500 : SECOND / 50));
       const value = read();
       if (value !== undefined && value !== seen.at(-1)) seen.push(value);

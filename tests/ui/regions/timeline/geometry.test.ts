@@ -2,18 +2,18 @@
  * Timeline geometry: the span keeps the playhead visible, and times and positions are inverse.
  * Also the formats of the top bar's numbers.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatTime.ts';
 import { scrollSpeedAt } from '../../../../src/ui/regions/timeline/edgeScroll.ts';
 import { type Plot, spanFor, ticksOf, tickText, timeOf, xOf } from '../../../../src/ui/regions/timeline/geometry.ts';
 
 describe('spanFor', () => {
-  it('keeps the playhead visible wherever it goes', () => {
+  it('keeps the playhead visible wherever it goes', async () => {
     const moments = fc.array(fc.tuple(fc.nat(120_000_000), fc.option(fc.integer({ min: 50_000, max: 60_000_000 }))), {
       maxLength: 20,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(moments, (steps) => {
         const live = 120_000_000;
         let span = spanFor(live, live, undefined, undefined);
@@ -56,8 +56,8 @@ describe('a drag beyond an end', () => {
 describe('axis and numbers', () => {
   const plot: Plot = { from: 1_000_000, to: 13_000_000, left: 36, right: 1236 };
 
-  it('positions and times are inverse', () => {
-    fc.assert(
+  it('positions and times are inverse', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 20_000_000 }), (time) => {
         expect(timeOf(plot, xOf(plot, time))).toBeCloseTo(time, 3);
       }),

@@ -1,5 +1,5 @@
 /** The placement of the timeline's labels. In `PLOT`, a time equals its position. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import type { Tokens } from '../../../../src/ui/core/theme/cssTokens.ts';
@@ -25,7 +25,7 @@ const layout = (markers: readonly Marker[], row: Partial<LabelRow> = {}) =>
   layoutMarkers(markers, PLOT, { right: PLOT.right, pins: [], measure, ...row });
 const labelsOf = (...args: Parameters<typeof layout>) => layout(...args).all.flatMap(({ label }) => label?.text ?? []);
 
-test('a label is whole, stands at its own marker, and overlaps nothing, wherever the playhead is', () => {
+test('a label is whole, stands at its own marker, and overlaps nothing, wherever the playhead is', async () => {
   const position = fc.nat(PLOT.to);
   const kind = fc.constantFrom('fault', 'term', 'action', 'command');
   const markers = fc.array(fc.record({ time: position, kind, name: fc.string({ minLength: 3, maxLength: 20 }) }), {
@@ -51,7 +51,7 @@ test('a label is whole, stands at its own marker, and overlaps nothing, wherever
       taken.push(label);
     }
   });
-  fc.assert(property, { numRuns: scaled(200) });
+  await fc.assert(property, { numRuns: scaled(200) });
 });
 
 test('faults and terms come first, then the newest command', () => {

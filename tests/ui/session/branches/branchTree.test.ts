@@ -1,6 +1,6 @@
 /** Checks the branch tree against a naive model that stores each branch's full history, under random forks and deletions. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { BranchTree } from '../../../../src/ui/core/stores/branches.ts';
 import { layoutTracks } from '../../../../src/ui/regions/timeline/branches/trackLayout.ts';
@@ -49,8 +49,8 @@ function ancestryOf(tree: BranchTree, id: number): ReadonlyMap<number, number> {
   return ancestry;
 }
 
-test('branches diverge where their histories do, even after others were deleted', { tags: 'long' }, () => {
-  fc.assert(
+test('branches diverge where their histories do, even after others were deleted', { tags: 'long' }, async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let tree = singleBranchTree();
       const lineages = new Map<number, Lineage>([[1, Array.from({ length: LENGTH }, () => 1)]]);
@@ -77,8 +77,8 @@ test('branches diverge where their histories do, even after others were deleted'
   );
 });
 
-test('no fork runs through another branch', () => {
-  fc.assert(
+test('no fork runs through another branch', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       let tree = singleBranchTree();
       for (const { is, which, at } of steps) {

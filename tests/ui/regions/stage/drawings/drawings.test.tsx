@@ -67,7 +67,7 @@ function recordCanvases() {
 /** Waits until nothing is loading and `read` has returned the same text for a few frames. */
 async function settled(read: () => string, isLoading: () => boolean): Promise<string> {
   let text = '';
-  for (let stillFrames = 0; stillFrames < 3; ) {
+  for (let stillFrames = 0; stillFrames < 3;) {
     await act(() => new Promise(requestAnimationFrame));
     const next = isLoading() ? '' : read();
     stillFrames = next !== '' && next === text ? stillFrames + 1 : 0;
