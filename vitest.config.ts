@@ -8,19 +8,14 @@ const COMMON = {
   // A worker loads each module once for all its files, and tests/setup.ts cleans up between them.
   isolate: false,
   setupFiles: ['tests/setup.ts'],
-  // A thread whose tests opened sockets may never exit: Node 20 waits for a handle that is already closed.
+  // Worker threads reject V8's flags.
   pool: 'forks',
   expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   allowOnly: false, // by default only in CI
 };
 
-/**
- * Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less and starts
- * later.
- */
+/** Tests run much code for a short time each, so the optimizing compiler takes much of the CPU unless it inlines less. */
 const V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--max-semi-space-size=64'];
-// About five times the default. Other versions of Node may reject the flag.
-if (process.versions.node.startsWith('20.')) V8_FLAGS.push('--interrupt-budget=350000');
 
 /** Mutation testing runs in worker threads, which reject V8's flags. */
 const usesThreads = process.argv.includes('threads');

@@ -5,7 +5,6 @@ on:
   workflow_call:
     inputs:
       os: { type: string, default: ubuntu-latest }
-      node: { type: string, default: '', description: 'If this is empty, .nvmrc gives the version.' }
       scale: { type: number, default: 1 }
       seed: { type: string, default: '', description: 'If this is empty, the tests use their fixed seeds.' }
 
@@ -32,8 +31,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ inputs.node }}
-          node-version-file: ${{ inputs.node == '' && '.nvmrc' || '' }}
+          node-version-file: .nvmrc
           cache: npm
       - run: npm ci
       - name: Print the seed

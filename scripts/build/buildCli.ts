@@ -25,7 +25,7 @@ export async function buildCli(): Promise<void> {
     build: {
       ssr: true,
       outDir: 'bin',
-      target: 'node20',
+      target: 'node26',
       minify: true,
       rolldownOptions: { input, output: { banner: (chunk) => (chunk.name === 'etcdscope' ? '#!/usr/bin/env node' : '') } },
     },

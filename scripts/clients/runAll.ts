@@ -136,7 +136,7 @@ async function testLive(): Promise<void> {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node20', rolldownOptions: { input, output: outputOptions } },
+    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node26', rolldownOptions: { input, output: outputOptions } },
   });
   const program = join(folder, 'console.mjs');
   chmodSync(program, 0o755);

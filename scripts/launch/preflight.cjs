@@ -5,25 +5,11 @@
  * parse it, and it prints to standard error only.
  */
 
-/** The oldest release of each major version that `engines` in package.json allows; from the last one on, all are allowed. */
-const OLDEST_NODES = require('../../package.json')
-  .engines.node.split('||')
-  .map((range) => range.replace(/[^\d.]/g, ''));
+/** The oldest major version that `engines` in package.json allows. */
+const OLDEST_NODE = Number(require('../../package.json').engines.node.replace('>=', ''));
 /** A nested npm inherits the options of the outer one, as in `npm pack --dry-run` or `npm install -g .`. These undo them. */
 const IN_CHECKOUT = '--no-dry-run --no-global --location=project --no-install-links';
 const INSTALL = `npm ci --include=dev ${IN_CHECKOUT} --no-audit --no-fund --loglevel=error`;
-
-/**
- * @param {string} version
- * @returns {boolean}
- */
-function isSupportedNode(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return OLDEST_NODES.some((oldest, index) => {
-    const [oldestMajor = 0, oldestMinor = 0] = oldest.split('.').map(Number);
-    return major === oldestMajor ? minor >= oldestMinor : major > oldestMajor && index === OLDEST_NODES.length - 1;
-  });
-}
 
 /** @typedef {{ version?: string, optional?: boolean, os?: string[], cpu?: string[] }} LockedPackage */
 
@@ -58,8 +44,8 @@ function hasLockedDependencies() {
 
 /** @returns {string | undefined} why the command cannot run */
 function preflight() {
-  if (!isSupportedNode(process.versions.node))
-    return `etcdscope needs Node ${OLDEST_NODES.slice(-1)} or newer (${OLDEST_NODES.slice(0, -1)} also works), but this is ${process.versions.node}: install it from https://nodejs.org.`;
+  if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE)
+    return `etcdscope needs Node ${OLDEST_NODE} or newer, but this is ${process.versions.node}: install it from https://nodejs.org.`;
   if (process.argv.includes('--posix') && process.platform === 'win32')
     return 'On Windows the tests need WSL, because they start sh and bash: see https://learn.microsoft.com/windows/wsl/install. npm start works without it.';
   if (hasLockedDependencies()) return undefined;

@@ -42,7 +42,7 @@ await build({
   publicDir: false,
   logLevel: 'error',
   plugins: [sourceUrls],
-  build: { ssr: true, outDir, target: 'node20', rolldownOptions: { input } },
+  build: { ssr: true, outDir, target: 'node26', rolldownOptions: { input } },
 });
 writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }\n');
 writeFileSync(join(outDir, 'npm'), NPM, { mode: 0o755 });

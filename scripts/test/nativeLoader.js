@@ -4,20 +4,18 @@
  * property lookup, and tsx defines the `name` of every closure that is created.
  */
 import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'rolldown/utils';
 
-// Node runs the hook below in another thread, which imports this file again, with the query.
-if (!import.meta.url.endsWith('?hooks')) {
-  process.setSourceMapsEnabled(true);
-  register(`${import.meta.url}?hooks`);
-}
+process.setSourceMapsEnabled(true);
+registerHooks({ load });
 
 /** Stands in for a CSS module: each class is named as in the source. */
 const CLASS_NAMES = "export default new Proxy({}, { get: (_, name) => (typeof name === 'string' ? name : undefined) });";
 
 /** Node's module hook. Besides TypeScript, it supports the imports that Vite adds: JSON, CSS, `?raw`, `?url` and `?worker&url`. */
-export async function load(url, context, nextLoad) {
+function load(url, context, nextLoad) {
   if (!url.startsWith('file:')) return nextLoad(url, context);
   const path = fileURLToPath(url);
   const read = () => readFileSync(path, 'utf8');
@@ -26,15 +24,13 @@ export async function load(url, context, nextLoad) {
   if (/[?&]url$/.test(url)) return loaded(`export default ${JSON.stringify(path)};`);
   if (path.endsWith('.css')) return loaded(CLASS_NAMES);
   if (path.endsWith('.json')) return loaded(read(), 'json');
-  return /\.tsx?$/.test(path) ? loaded(await compile(read(), path, url)) : nextLoad(url, context);
+  return /\.tsx?$/.test(path) ? loaded(compile(read(), path, url)) : nextLoad(url, context);
 }
 
-let vite;
-
-async function compile(text, path, url) {
-  vite ??= await import('vite');
-  const options = { tsconfig: false, typescript: { onlyRemoveTypeImports: true }, jsx: { runtime: 'automatic' } };
-  const { code, map } = await vite.transformWithOxc(text, path, options);
+function compile(text, path, url) {
+  const options = { tsconfig: false, sourcemap: true, typescript: { onlyRemoveTypeImports: true }, jsx: { runtime: 'automatic' } };
+  const { code, map, errors } = transformSync(path, text, options);
+  if (errors.length > 0) throw errors[0];
   const encoded = Buffer.from(JSON.stringify({ ...map, sources: [url], sourcesContent: undefined })).toString('base64');
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}`;
 }

@@ -8,6 +8,6 @@ export function resetDocument(): void {
   for (const element of [document.documentElement, document.body])
     for (const name of element.getAttributeNames()) element.removeAttribute(name);
   history.replaceState(null, '', INITIAL_URL);
-  // From version 25 on, Node has web storage of its own, which lacks its methods unless it is given a file.
+  // Node has web storage of its own, which lacks its methods unless it is given a file.
   for (const area of [localStorage, sessionStorage]) area?.clear?.();
 }

@@ -109,7 +109,7 @@ async function buildServe(folder: string): Promise<void> {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node20', rolldownOptions },
+    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node26', rolldownOptions },
   });
 }
 

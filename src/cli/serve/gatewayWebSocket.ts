@@ -1,27 +1,14 @@
 /** The JSON gateway over a WebSocket: the client's messages are the request body, and each line of the response is a message. */
-import { IncomingMessage } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { type HttpSink, maxBodySize, proxiedRequest } from '../../console/index.ts';
 import type { GuardedConnection } from './guardConnection.ts';
 import { requestOf, runGateway } from './jsonGatewayServer.ts';
 
-/**
- * A server with an `upgrade` listener gets every request with an `Upgrade` header there, without its body. This class limits that
- * to WebSockets of the gateway, so that `Upgrade: h2c` (`curl --http2`, Java's HttpClient) stays an ordinary request. Node 20 has
- * no `shouldUpgradeCallback`.
- */
-export class GatewayRequest extends IncomingMessage {
-  // `declare`, because the base constructor calls the setter before fields are initialized.
-  declare private wantsUpgrade: boolean;
-
-  get upgrade(): boolean {
-    return this.wantsUpgrade && proxiedRequest(requestOf(this, '')) !== undefined;
-  }
-
-  set upgrade(wanted: boolean) {
-    this.wantsUpgrade = wanted;
-  }
+/** Any other request with an `Upgrade` header, such as `h2c` from `curl --http2` or Java's HttpClient, is an ordinary one. */
+export function isGatewayWebSocket(request: IncomingMessage): boolean {
+  return proxiedRequest(requestOf(request, '')) !== undefined;
 }
 
 /** Completes the handshake and serves one call. */

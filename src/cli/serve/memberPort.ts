@@ -2,9 +2,9 @@
  * A member's client port. As in etcd, it serves gRPC over HTTP/2 and JSON over HTTP/1.1, detected from a connection's first bytes.
  */
 import { createServer as createHttp1 } from 'node:http';
-import { createServer as createHttp2, type Http2Session } from 'node:http2';
+import { createServer as createHttp2 } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { GatewayRequest, serveWebSocket } from './gatewayWebSocket.ts';
+import { isGatewayWebSocket, serveWebSocket } from './gatewayWebSocket.ts';
 import { serveGrpc } from './grpcServer.ts';
 import { type GuardedConnection, guardConnection } from './guardConnection.ts';
 import { serveJson } from './jsonGatewayServer.ts';
@@ -24,7 +24,7 @@ export interface MemberPort {
 const HTTP2_PREFACE = 'PRI * HTTP/2.0';
 /** Go's limit for the request line and headers, in bytes. */
 const MAX_HEADER_SIZE = 2 ** 20;
-/** etcd does not limit how fast a client cancels streams. Node 20 ignores these options and sends GOAWAY after a burst of 1,000. */
+/** etcd does not limit how fast a client cancels streams. By default, Node sends GOAWAY after a burst of 1,000. */
 const UNLIMITED_RESETS = { streamResetBurst: 2 ** 31 - 1, streamResetRate: 2 ** 31 - 1 };
 /** Node's memory limit per connection, in MiB. etcd's clients may have any number of open streams. */
 const SESSION_MEMORY = 256;
@@ -44,7 +44,6 @@ export function openPort(
   connect: () => ClientSession | undefined,
 ): Promise<MemberPort> {
   const sockets = new Map<Socket, GuardedConnection>();
-  const sessions = new WeakMap<Http2Session, GuardedConnection>();
   /** The connection being passed to the HTTP/2 server, which emits `session` synchronously. */
   let accepting: GuardedConnection | undefined;
   let isHeld = false;
@@ -56,14 +55,11 @@ export function openPort(
   });
   grpc.on('session', (session) => {
     session.setLocalWindowSize(CONNECTION_WINDOW);
-    if (accepting !== undefined) sessions.set(session, accepting);
+    const connection = accepting;
+    session.on('stream', (stream, headers) => connection?.guard(serveGrpc)(stream, headers, endpoint, connection));
   });
   grpc.on('sessionError', () => undefined); // Node closes a connection that breaks the protocol
-  grpc.on('stream', (stream, headers) => {
-    const connection = stream.session && sessions.get(stream.session);
-    connection?.guard(serveGrpc)(stream, headers, endpoint, connection);
-  });
-  const json = createHttp1({ IncomingMessage: GatewayRequest, maxHeaderSize: MAX_HEADER_SIZE }, (request, response) => {
+  const json = createHttp1({ shouldUpgradeCallback: isGatewayWebSocket, maxHeaderSize: MAX_HEADER_SIZE }, (request, response) => {
     const connection = sockets.get(request.socket);
     connection?.guard(serveJson)(request, response, endpoint, connection);
   });

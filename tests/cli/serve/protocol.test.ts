@@ -133,11 +133,8 @@ describe('gRPC', () => {
     expect(await client.unary(`${HEALTH}/List`, {})).toBe('\x0a\x06\x0a\x00\x12\x02\x08\x01');
   });
 
-  // Node 20 ends a connection after a burst of 1,000 resets (docs/clients.md).
-  const RESETS = Number.parseInt(process.versions.node, 10) >= 22 ? 3_000 : 900;
-
   it.each([
-    [RESETS, constants.NGHTTP2_CANCEL],
+    [3_000, constants.NGHTTP2_CANCEL],
     [100, constants.NGHTTP2_NO_ERROR],
     [100, constants.NGHTTP2_INTERNAL_ERROR],
   ])('keeps a watch while %i other streams of its connection are reset with code %i', async (count, code) => {

@@ -20,9 +20,8 @@ test('the hosting page and the unsupported-browser notice name the versions in p
   );
 });
 
-test('the README names the Node versions in package.json', () => {
-  const [older, newer] = [...engines.node.matchAll(/\d+\.\d+/g)].map(String);
-  expect(read('README.md')).toContain(`Node ${older}, or ${newer} and newer`);
+test('the README names the Node version in package.json', () => {
+  expect(read('README.md')).toContain(`Node ${engines.node.replace('>=', '')} or newer`);
 });
 
 test('the script of the unsupported-browser notice uses only ES5 syntax', () => {

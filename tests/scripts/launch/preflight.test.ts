@@ -24,7 +24,7 @@ interface Setup {
 function preflight({
   installed = INSTALLED,
   folders = Object.keys(installed ?? {}),
-  node = '24.0.0',
+  node = '26.0.0',
   platform = 'linux',
   args = [],
   npmStatus = 0,
@@ -45,14 +45,14 @@ function preflight({
   return { status, stderr };
 }
 
-test.each(['20.19.0', '22.12.0', '23.0.0', '26.1.0'])('with Node %s and the locked dependencies, it does nothing', (node) => {
+test.each(['26.0.0', '26.15.1', '27.0.0'])('with Node %s and the locked dependencies, it does nothing', (node) => {
   expect(preflight({ node })).toEqual({ status: 0, stderr: '' });
 });
 
-test.each(['8.17.0', '18.20.4', '20.18.3', '21.7.3', '22.11.0'])('Node %s gets one sentence, and no install', (node) => {
+test.each(['8.17.0', '20.19.0', '24.11.0', '25.9.0'])('Node %s gets one sentence, and no install', (node) => {
   expect(preflight({ node, installed: null })).toEqual({
     status: 1,
-    stderr: `etcdscope needs Node 22.12 or newer (20.19 also works), but this is ${node}: install it from https://nodejs.org.\n`,
+    stderr: `etcdscope needs Node 26 or newer, but this is ${node}: install it from https://nodejs.org.\n`,
   });
 });
 
