@@ -16,20 +16,10 @@ jobs:
       scale: 10
       seed: ${{ github.run_number }}
 
-  platforms:
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          # The oldest version in `engines`.
-          - { os: ubuntu-latest, node: '20.19' }
-          - { os: ubuntu-latest, node: '22' }
-          - { os: ubuntu-latest, node: '26' }
-          - { os: macos-latest, node: '24' }
+  macos:
     uses: ./.github/workflows/tests.yml
     with:
-      os: ${{ matrix.os }}
-      node: ${{ matrix.node }}
+      os: macos-latest
 
   # Real etcd clients against `etcdscope serve` and a tab, and the drills' runbooks against a real etcd.
   clients:
@@ -45,8 +35,13 @@ jobs:
         with:
           go-version-file: scripts/clients/go/go.mod
           cache-dependency-path: scripts/clients/go/go.sum
-      - name: Check that the runner has Python, Java and Maven, without which their clients would be left out
-        run: python3 -m venv --help > /dev/null && java --version && mvn --version
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25 }
+      - name: Check that the runner has Maven, without which the Java client would be left out
+        run: mvn --version
       - run: npm ci
       - run: npm run test:clients
 

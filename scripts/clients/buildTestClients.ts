@@ -9,7 +9,7 @@ export interface Client {
 }
 
 const HERE = 'scripts/clients';
-const ETCD3GW = 'etcd3gw==2.7.0';
+const ETCD3GW = 'etcd3gw==2.8.0';
 
 /**
  * Builds the Go client and the real etcdctl.

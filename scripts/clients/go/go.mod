@@ -1,6 +1,6 @@
 module etcdscope/clients
 
-go 1.25.0
+go 1.27
 
 require (
 	go.etcd.io/etcd/api/v3 v3.6.14

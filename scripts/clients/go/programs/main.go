@@ -107,7 +107,7 @@ func watchOverLeaderChange(ctx context.Context, c *clientv3.Client) {
 			}
 		}
 	}
-	for i := 0; i < 5; i++ {
+	for i := range 5 {
 		put(ctx, c, fmt.Sprintf("w/%d", i), "x")
 	}
 	read(5)
