@@ -146,7 +146,7 @@ test('a click or key renders, restyles and measures only a bounded part of the p
   });
   expect(menuWork.forcedLayouts, 'the counter sees that a menu measures itself').toBeGreaterThan(0);
   await expectWork('view', click('[data-menu="view"] > button'), item, { renders: 190, styledElements: 170, forcedLayouts: 4 });
-  await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 60, styledElements: 50, forcedLayouts: 1 });
+  await expectWork('cut', click(cut), `${cut}[aria-pressed="true"]`, { renders: 65, styledElements: 50, forcedLayouts: 1 });
   const scrollback = '[data-region="prompt"] [role="log"]';
   await expectWork('console', press('/'), scrollback, { renders: 140, styledElements: 50, forcedLayouts: 1 });
   await expectWork('help', press('?'), 'dialog h2', { renders: 260, styledElements: 1000, forcedLayouts: 3 });

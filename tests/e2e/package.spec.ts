@@ -32,7 +32,7 @@ function npm(cwd: string, args: readonly string[], env = {}, expectedStatus = 0)
  */
 const BUNDLED = {
   dist: ['react', 'scheduler', 'comlink', '@noble/hashes', 'uqr', 'just-bash', 're2js', '@fontsource-variable/inter'],
-  bin: ['ws', '@noble/hashes', 'just-bash', 'minimatch', 're2js'],
+  bin: ['ws', '@noble/hashes', 'just-bash', 'sprintf-js', 're2js'],
 };
 
 /** Packing the whole build is slow, so only the test of the tarball does. */
