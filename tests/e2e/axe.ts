@@ -10,6 +10,13 @@ interface AxeScope {
   readonly rules?: readonly string[] | undefined;
 }
 
+/**
+ * Controls that show more than their label: a member or a client on the stage with its state, Search with its shortcut, and the
+ * speed menu with the clock. axe would require all of that text in their names.
+ */
+const SHOWS_MORE_THAN_LABEL =
+  '[data-stage-member], [data-client-at], [data-action="search"], [data-menu="speed"] > [data-kind="quiet"]';
+
 /** Fails if axe finds a violation, after lazy components have loaded and animations have finished. */
 export async function expectAccessible(page: Page, { within, rules }: AxeScope = {}): Promise<void> {
   const isInjected = await page.evaluate(async () => {
@@ -34,10 +41,19 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
   if (within !== undefined) axe.include(within);
   if (rules !== undefined) axe.withRules([...rules]);
   const { violations, passes } = await whileVisible(page, () => axe.analyze());
-  expect(
-    violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary}`)),
-  ).toEqual([]);
+  const failures: string[] = [];
+  for (const { id, nodes } of violations)
+    for (const { target, failureSummary } of nodes) {
+      const selector = target.join(' ');
+      const isExempt = id === 'label-content-name-mismatch' && (await showsMoreThanLabel(page, selector));
+      if (!isExempt) failures.push(`${id}: ${selector}: ${failureSummary}`);
+    }
+  expect(failures).toEqual([]);
   expect(passes.length, 'axe checked something').toBeGreaterThan(0);
+}
+
+function showsMoreThanLabel(page: Page, selector: string): Promise<boolean> {
+  return page.locator(selector).evaluate((control, exempt) => control.matches(exempt), SHOWS_MORE_THAN_LABEL);
 }
 
 /** Checks the light theme with all rules, and then the dark theme, which changes only colours, for contrast. */

@@ -65,7 +65,7 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await dialog.getByRole('checkbox', { name: 'Hide answers' }).check();
     await expect(run).toBeEnabled();
     const hidden = await withoutDigits();
-    await dialog.getByRole('button', { name: 'Reveal S3: can it win?' }).click();
+    await dialog.getByRole('button', { name: 'S3: can it win? Reveal' }).click();
     await expect(dialog).toContainText('S3 cannot win');
     await expect(dialog).not.toContainText('can win.');
     await expectAccessible(page, { within: 'dialog' });

@@ -32,7 +32,7 @@ export function Answer({ id, question, hasHeading = false, children }: AnswerPro
       {isAnswerShown(draft, id) ? (
         children
       ) : (
-        <button type="button" className={styles.reveal} aria-label={`${texts.reveal} ${question}`} onClick={reveal}>
+        <button type="button" className={styles.reveal} aria-label={`${question} ${texts.reveal}`} onClick={reveal}>
           {!hasHeading && question} <span>{texts.reveal}</span>
         </button>
       )}

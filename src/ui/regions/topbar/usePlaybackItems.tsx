@@ -148,7 +148,7 @@ function SpeedMenu({ withClock }: { readonly withClock: boolean }) {
   return (
     <CommandMenu
       menu="speed"
-      label={chrome.speedMenu}
+      label={fixed === undefined ? chrome.auto : `${chrome.speedMenu} ${fixed}`}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={withClock ? styles.speedWithClock : undefined}>

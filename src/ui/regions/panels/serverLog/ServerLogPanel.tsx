@@ -64,7 +64,7 @@ export function ServerLogPanel() {
       <div className={styles.tools} data-inline={isInline || undefined}>
         <Menu
           name="lineLevel"
-          label={messages.memberLog.level}
+          label={messages.memberLog.level(level)}
           kind="plain"
           button={
             <>

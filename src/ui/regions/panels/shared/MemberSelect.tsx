@@ -80,7 +80,7 @@ export function MemberMenu({ name, member, chosen, defaultText, onChoose }: Memb
   return (
     <Menu
       name={name}
-      label={messages.panels.memberPicker}
+      label={messages.panels.memberPicker(messages.panels.member(shown.name, roleName(messages, shown)))}
       button={
         <span className={styles.current} data-member={member}>
           <RoleGlyph summary={shown} />
