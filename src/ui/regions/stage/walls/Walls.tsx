@@ -105,8 +105,9 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
             <m.path
               className={styles.wall}
               d={segmentsPath(wall.pieces)}
-              initial={{ pathLength: 0 }}
-              animate={{ pathLength: 1 }}
+              // With the default spacing a second dash starts at the end of the path, where its cap is drawn as a dot.
+              initial={{ pathLength: 0, pathSpacing: 1 }}
+              animate={{ pathLength: 1, pathSpacing: 1 }}
               exit={{ pathLength: 0 }}
               transition={{ duration, ease: 'easeOut' }}
             />
