@@ -32,7 +32,7 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['resize', 1536, 730],
     ['open', ''],
     ['press', '4'],
-    ['click', 'button Minimum level: info'],
+    ['click', 'button Minimum level info'],
     ['press', 'End'],
     ['press', 'Enter'],
     ['reload'],

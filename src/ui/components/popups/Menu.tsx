@@ -10,6 +10,8 @@ export type { MenuItem };
 export interface MenuProps {
   readonly label: string;
   readonly button: ReactNode;
+  /** The name of a button that shows the current choice. It must contain the button's text. */
+  readonly buttonLabel?: string;
   readonly choices: readonly MenuItem[];
   /** Called before the menu opens. */
   readonly onOpen?: () => void;
@@ -28,6 +30,7 @@ export interface MenuProps {
 export function Menu({
   label,
   button,
+  buttonLabel = label,
   choices,
   onOpen,
   onClose,
@@ -62,7 +65,7 @@ export function Menu({
         className={buttonClass}
         data-kind={kind}
         data-icon={iconOnly ? 'only' : undefined}
-        aria-label={label}
+        aria-label={buttonLabel}
         title={label}
         aria-haspopup="menu"
         aria-expanded={anchor !== undefined}

@@ -148,7 +148,8 @@ function SpeedMenu({ withClock }: { readonly withClock: boolean }) {
   return (
     <CommandMenu
       menu="speed"
-      label={fixed === undefined ? chrome.auto : `${chrome.speedMenu} ${fixed}`}
+      label={chrome.speedMenu}
+      buttonLabel={fixed === undefined ? chrome.auto : `${chrome.speedMenu} ${fixed}`}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={withClock ? styles.speedWithClock : undefined}>

@@ -64,7 +64,8 @@ export function ServerLogPanel() {
       <div className={styles.tools} data-inline={isInline || undefined}>
         <Menu
           name="lineLevel"
-          label={messages.memberLog.level(level)}
+          label={messages.memberLog.level}
+          buttonLabel={`${messages.memberLog.level} ${level}`}
           kind="plain"
           button={
             <>

@@ -80,7 +80,8 @@ export function MemberMenu({ name, member, chosen, defaultText, onChoose }: Memb
   return (
     <Menu
       name={name}
-      label={messages.panels.memberPicker(messages.panels.member(shown.name, roleName(messages, shown)))}
+      label={messages.panels.memberPicker}
+      buttonLabel={`${messages.panels.memberPicker} ${messages.panels.member(shown.name, roleName(messages, shown))}`}
       button={
         <span className={styles.current} data-member={member}>
           <RoleGlyph summary={shown} />
