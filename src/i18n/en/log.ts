@@ -87,7 +87,7 @@ export const log = {
   },
   /** The same for screen readers, which cannot compare the cell with the commit bar. */
   commitment: {
-    memory: (name: string) => `in memory on ${name}, not yet persisted, and not known there to be committed`,
+    memory: (name: string) => `in memory on ${name}, not yet persisted`,
     disk: (name: string) => `persisted on ${name}, which does not know it to be committed`,
     committed: (name: string) => `committed on ${name}, not yet applied`,
     applied: (name: string) => `committed and applied on ${name}`,

@@ -81,7 +81,7 @@ export const log: typeof english = {
     applied: (name) => `在 ${name} 上已应用`,
   },
   commitment: {
-    memory: (name) => `在 ${name} 上尚未落盘，${name} 不知道它是否已提交`,
+    memory: (name) => `在 ${name} 上尚未落盘`,
     disk: (name) => `在 ${name} 上已落盘，${name} 不知道它是否已提交`,
     committed: (name) => `在 ${name} 上已提交，尚未应用`,
     applied: (name) => `在 ${name} 上已提交并应用`,
