@@ -98,7 +98,7 @@ async function playBlackboardExample(page: Page): Promise<void> {
   await editor.getByRole('textbox', { name: next() }).fill(next());
   const reveal = next();
   for (const verdict of ['n1 can win', 'n2 can win', 'n3 cannot win']) {
-    await editor.getByRole('button', { name: `${reveal} ${verdict.slice(0, 2)}` }).click();
+    await editor.getByRole('button', { name: `${verdict.slice(0, 2)}: can it win? ${reveal}` }).click();
     await expect(editor).toContainText(verdict);
   }
   await editor.getByRole('button', { name: next() }).click();
