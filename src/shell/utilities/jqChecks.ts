@@ -74,27 +74,31 @@ function checkIterations(path: string): string {
   return checked === path ? '' : ` [${checked}] as $__checked | `;
 }
 
-/**
- * Rewrites `X[]` to `(X | __iterable)[]`, and `X[0]` to `(X | __indexable(0))[0]`. Each operand becomes one token.
- *
- * @param isFirstWhole false if the first operand began before these tokens, as in `if … end[0]`, so that it cannot be wrapped
- */
-function checkIndexing(tokens: readonly string[], isFirstWhole: boolean): readonly string[] {
-  const done: string[] = [];
-  let operand = '';
-  for (const [at, token] of tokens.entries()) {
-    if (isOperator(token)) {
-      done.push(operand, token);
-      operand = '';
-      continue;
-    }
-    const canWrap = operand !== '' && (isFirstWhole || done.length > 0);
-    const check = canWrap ? checkOf(token, tokens[at + 1]) : undefined;
+/** Rewrites the tokens between the arithmetic operators, so that each operand becomes one token. A sign has no left operand. */
+function mapOperands(tokens: readonly string[], rewrite: (operand: readonly string[], start: number) => string): readonly string[] {
+  const ends = [...tokens.keys()].filter((at) => isOperator(tokens[at] ?? ''));
+  return [...ends, tokens.length].flatMap((end, i) => {
+    const start = (ends[i - 1] ?? -1) + 1;
+    const operator = tokens.slice(end, end + 1);
+    return start === end ? operator : [rewrite(tokens.slice(start, end), start), ...operator];
+  });
+}
+
+/** @param isFirstWhole false if the first operand began before these tokens, as in `if … end[0]`, so that it cannot be wrapped */
+function checkEachIndexing(tokens: readonly string[], isFirstWhole: boolean): readonly string[] {
+  return mapOperands(tokens, (operand, start) => (start > 0 || isFirstWhole ? checkIndexing(operand) : operand.join('')));
+}
+
+/** Rewrites `X[]` to `(X | __iterable)[]`, and `X[0]` to `(X | __indexable(0))[0]`. */
+function checkIndexing(operand: readonly string[]): string {
+  let text = '';
+  for (const [at, token] of operand.entries()) {
+    const check = at === 0 ? undefined : checkOf(token, operand[at + 1]);
     // `.a.[0]` is another way to write `.a[0]`.
-    if (check !== undefined) operand = ` (${operand.replace(/(?<=[\w"\])?])\.$/, '')} | ${check})`;
-    operand += token;
+    if (check !== undefined) text = ` (${text.replace(/(?<=[\w"\])?])\.$/, '')} | ${check})`;
+    text += token;
   }
-  return [...done, operand].filter((token) => token !== '');
+  return text;
 }
 
 /** The check of the value that a suffix is applied to, if the suffix is `[]` or a plain index. */
@@ -106,14 +110,7 @@ function checkOf(suffix: string, next: string | undefined): string | undefined {
 /** Passes each operand of the arithmetic operators through `__exact`. A sign alone changes no digits. */
 function guardOperands(tokens: readonly string[]): readonly string[] {
   if (!tokens.some((token, at) => isOperator(token) && at > 0)) return tokens;
-  const guard = (operand: string) => (operand === '' ? '' : ` (${operand} | __exact)`);
-  const guarded: string[] = [];
-  let operand = '';
-  for (const token of tokens) {
-    if (isOperator(token)) guarded.push(guard(operand), token);
-    operand = isOperator(token) ? '' : operand + token;
-  }
-  return [...guarded, guard(operand)];
+  return mapOperands(tokens, (operand) => ` (${operand.join('')} | __exact)`);
 }
 
 /** Passes the products of an expression through `__multiply`, because just-bash repeats a string only if it is the left operand. */
@@ -243,7 +240,7 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
     const spaced = checked.map((token, index) =>
       /^[[?]/.test(token) || (token.startsWith('.') && index > 0) || tokens[index - 1] === '.' ? token : ` ${token}`,
     );
-    const indexed = mayBePath ? spaced : checkIndexing(spaced, isPlain && before !== 'end');
+    const indexed = mayBePath ? spaced : checkEachIndexing(spaced, isPlain && before !== 'end');
     const guarded = hasBigIntegers ? guardOperands(indexed) : indexed;
     const text = guarded.join('');
     // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
