@@ -15,6 +15,10 @@ type Call = Extract<Action, { type: 'call' }>;
 /** The oldest version of the format that has all of these actions. */
 export function journalVersionOf(journal: readonly JournalEntry[]): FormatVersion {
   const versions = journal.map(({ action }) => (isFault(action) ? FAULTS[action.type].version : 1));
+  return newestVersion(versions);
+}
+
+export function newestVersion(versions: readonly FormatVersion[]): FormatVersion {
   // biome-ignore lint/complexity/useMathMinMax: Math.max would widen the type to number
   return versions.reduce((newest, version) => (version > newest ? version : newest), 1);
 }

@@ -28,7 +28,7 @@ import {
 import { LOCALIZED_TEXT, marksShape, marksVersionOf } from './annotations.ts';
 import { type ChallengeFields, challengeShape, challengeVersionOf } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
-import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
+import { commonPrefixLength, journalShape, journalVersionOf, newestVersion } from './journal.ts';
 import { scenarioShape, scenarioVersionOf } from './scenario.ts';
 
 /** Identifies the file type and the format version. */
@@ -132,8 +132,7 @@ export function formatVersionOf(
     challenge === undefined ? 1 : challengeVersionOf(challenge),
     (run.clients ?? []).length > 0 ? 3 : 1,
   ];
-  // biome-ignore lint/complexity/useMathMinMax: Math.max would widen the type to number
-  return versions.reduce((newest, version) => (version > newest ? version : newest));
+  return newestVersion(versions);
 }
 
 /** A file takes a challenge's start from its journal, so a run that ends or branches before the start is written without it. */
