@@ -63,8 +63,8 @@ export function preloadOverlays({ opened }: OverlayState): Promise<unknown> {
   return Promise.all(SLOTS.map(({ id, Slot }) => id in opened && Slot.preload()));
 }
 
-/** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */
 // biome-ignore-start lint/correctness/noComponentHookFactories: each slot is created once, when the module loads
+/** A component that renders an overlay while it is open. If the overlay's chunk fails to load, it closes and a toast says so. */
 function createSlot<Id extends OverlayId>(id: Id): LazyComponent<object> {
   function LoadFailed() {
     const { actions, overlay } = useApp();
@@ -93,4 +93,4 @@ function createSlot<Id extends OverlayId>(id: Id): LazyComponent<object> {
   }
   return Object.assign(Slot, { preload: Overlay.preload });
 }
-// biome-ignore-end lint/correctness/noComponentHookFactories: see the start of the range
+// biome-ignore-end lint/correctness/noComponentHookFactories: only `createSlot` defines components, once for each slot
