@@ -5,6 +5,7 @@
  */
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { NODE_TARGET } from './nodeTarget.ts';
 import { thirdPartyNotices } from './noticesPlugin.ts';
 
 const input = {
@@ -25,7 +26,7 @@ export async function buildCli(): Promise<void> {
     build: {
       ssr: true,
       outDir: 'bin',
-      target: 'node26',
+      target: NODE_TARGET,
       minify: true,
       rolldownOptions: { input, output: { banner: (chunk) => (chunk.name === 'etcdscope' ? '#!/usr/bin/env node' : '') } },
     },

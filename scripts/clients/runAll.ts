@@ -19,6 +19,7 @@ import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
 import { exampleGoProgram } from '../../src/console/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
+import { NODE_TARGET } from '../build/nodeTarget.ts';
 import { buildEtcd, buildGo, buildOthers, type Client } from './buildTestClients.ts';
 import { runDrills } from './drills/runDrills.ts';
 import { addressesFrom } from './loopbackEndpoints.ts';
@@ -136,7 +137,13 @@ async function testLive(): Promise<void> {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node26', rolldownOptions: { input, output: outputOptions } },
+    build: {
+      ssr: true,
+      outDir: folder,
+      emptyOutDir: false,
+      target: NODE_TARGET,
+      rolldownOptions: { input, output: outputOptions },
+    },
   });
   const program = join(folder, 'console.mjs');
   chmodSync(program, 0o755);

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 import project from '../../package.json' with { type: 'json' };
+import { NODE_TARGET } from '../build/nodeTarget.ts';
 
 const [outDir] = process.argv.slice(2);
 if (outDir === undefined) throw new Error('usage: bundleCommands.ts FOLDER');
@@ -42,7 +43,7 @@ await build({
   publicDir: false,
   logLevel: 'error',
   plugins: [sourceUrls],
-  build: { ssr: true, outDir, target: 'node26', rolldownOptions: { input } },
+  build: { ssr: true, outDir, target: NODE_TARGET, rolldownOptions: { input } },
 });
 writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }\n');
 writeFileSync(join(outDir, 'npm'), NPM, { mode: 0o755 });

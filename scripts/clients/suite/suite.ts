@@ -8,6 +8,7 @@ import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, wri
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
+import { NODE_TARGET } from '../../build/nodeTarget.ts';
 import { SKIPPED_FILES, SKIPPED_TESTS } from './skipped.ts';
 
 const MODULE = 'go.etcd.io/etcd/tests/v3';
@@ -109,7 +110,7 @@ async function buildServe(folder: string): Promise<void> {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: true, outDir: folder, emptyOutDir: false, target: 'node26', rolldownOptions },
+    build: { ssr: true, outDir: folder, emptyOutDir: false, target: NODE_TARGET, rolldownOptions },
   });
 }
 
