@@ -21,7 +21,6 @@ interface Scene {
 
 const LANGUAGES = ['en', 'zh'];
 const VIEWPORT = { width: 1366, height: 768 };
-const MAX_LOADS = 8;
 const PROMPT = '[data-pane][data-active] input';
 const HAS_CANDIDATE = `run.frame().members.some((member) => member.role === 'candidate')`;
 
@@ -277,17 +276,6 @@ async function screenshot(page: Page): Promise<Buffer> {
   return page.screenshot({ animations: 'disabled' });
 }
 
-/** A page that loads slowly keeps the system fonts, so on a busy machine it may have to be opened again. */
-async function openWithFonts(browser: Browser, url: string, scene: Scene, language: string): Promise<Page> {
-  for (let attempt = 0; attempt < MAX_LOADS; attempt++) {
-    const page = await open(browser, url, scene, language);
-    await page.waitForSelector('[data-stage-member]');
-    if (await page.evaluate('document.fonts.size > 0')) return page;
-    await page.close();
-  }
-  throw new Error('the page did not load its fonts in time: the machine is too busy');
-}
-
 async function open(browser: Browser, url: string, scene: Scene, language: string): Promise<Page> {
   const { query = '?seed=1', viewport = VIEWPORT } = scene;
   const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
@@ -300,11 +288,13 @@ async function open(browser: Browser, url: string, scene: Scene, language: strin
       api.run().pause();
     } });`);
   await page.goto(url + query);
+  await page.waitForSelector('[data-stage-member]');
+  await page.evaluate('document.fonts.ready.then(() => undefined)');
   return page;
 }
 
 async function record(browser: Browser, url: string, scene: Scene, language: string): Promise<[extension: string, Uint8Array]> {
-  const page = await openWithFonts(browser, url, scene, language);
+  const page = await open(browser, url, scene, language);
   const frames: AnimationFrame[] = [];
   await scene.play(page, async (delayMs) => void frames.push({ png: await screenshot(page), delayMs }));
   const still = frames.length === 0 ? await screenshot(page) : undefined;

@@ -12,7 +12,7 @@ import { parse, type Reference, referenceOf, walk } from './syntaxTree.ts';
 export interface Visit {
   /** The names of the chunks that it imports dynamically (`scripts/build/chunkTable.ts`). */
   readonly chunks: readonly string[];
-  /** A slow connection goes without them (`src/ui/core/fonts/preloadFonts.ts`). */
+  /** Every visit loads the fonts, but nothing waits for them, so only one budget counts them. */
   readonly hasFonts?: boolean;
 }
 

@@ -9,7 +9,7 @@
 import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
 import { recordAnnouncements } from './announcements.ts';
-import { expireLateSkips, ignoreFontDeadlines, keepToasts } from './realTime.ts';
+import { expireLateSkips, keepToasts } from './realTime.ts';
 
 declare global {
   interface Window {
@@ -31,7 +31,6 @@ export const test = base.extend({
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
     await deleteDatabases(page, String(baseURL));
     await Promise.all([
-      ignoreFontDeadlines(context),
       keepToasts(context),
       expireLateSkips(context),
       context.addInitScript(playFirstRun),

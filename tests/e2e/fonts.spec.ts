@@ -1,77 +1,62 @@
 /**
- * The bundled fonts load before the first render, apply to canvases too, and cause no layout shift. If they are late or missing,
- * the page starts anyway and keeps the system font.
+ * The page starts without waiting for its fonts. When they arrive, it swaps them in and measures again, on its canvases too.
  *
  * @covers src/ui/core/fonts
  */
 import { expect, type Page, test } from '@playwright/test';
-import { openPage } from './helpers.ts';
-import { ignoreFontDeadlines } from './realTime.ts';
+import { PNG } from 'pngjs';
+import { advanceBy, advanceUntil, openPage, SECOND, typeLine } from './helpers.ts';
 
-declare global {
-  interface Window {
-    /** Layout shifts while the cluster started. */
-    layoutShifts?: string[];
-  }
+/** A curve that is painted again in parts may differ by this much in a colour channel. A letter in another font differs by more. */
+const ANTIALIASING = 128;
+
+async function largestDifference(a: Page, b: Page): Promise<number> {
+  const first = PNG.sync.read(await a.screenshot()).data;
+  const second = PNG.sync.read(await b.screenshot()).data;
+  return first.reduce((largest, value, at) => Math.max(largest, Math.abs(value - (second[at] ?? 0))), 0);
 }
 
-const FAMILIES = ['Inter Variable', 'JetBrains Mono Variable'];
-
-function families(page: Page): Promise<string[]> {
-  return page.evaluate(() => [...document.fonts].map((face) => face.family.replaceAll('"', '')));
+function loadedFamilies(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.fonts].filter((face) => face.status === 'loaded').map((face) => face.family.replaceAll('"', '')),
+  );
 }
 
-test('the bundled fonts are used from the first render on', async ({ page }) => {
-  await ignoreFontDeadlines(page.context());
-  await page.addInitScript(() => {
-    const layoutShifts: string[] = [];
-    window.layoutShifts = layoutShifts;
-    new PerformanceObserver((list) => {
-      if (window.etcdscope?.run().state().phase !== 'starting') return;
-      for (const entry of list.getEntries()) layoutShifts.push(JSON.stringify(entry));
-    }).observe({ type: 'layout-shift', buffered: true });
-  });
-  await openPage(page);
-  expect(await families(page)).toEqual(FAMILIES);
-  expect(await page.evaluate(() => window.layoutShifts)).toEqual([]);
-  // Canvases use them too.
-  const widths = await page.evaluate(() => {
-    const context = document.createElement('canvas').getContext('2d');
-    const family = getComputedStyle(document.documentElement).getPropertyValue('--font-ui');
-    if (context === null) throw new Error('no canvas');
-    return [family, '"Inter Variable"', 'sans-serif'].map((each) => {
-      context.font = `600 100px ${each}`;
-      return Math.round(context.measureText('cannot commit').width);
-    });
-  });
-  expect(widths[0]).toBe(widths[1]);
-  expect(widths[0]).toBeLessThan(widths[2] ?? 0);
-});
+/** Pauses during a put, so that the painter's worker draws a message's label. */
+async function showPut(page: Page): Promise<void> {
+  await openPage(page, { waitUntil: 'domcontentloaded' });
+  await advanceBy(page, 7 * SECOND);
+  await typeLine(page, 'put /cron/jobs/backup x');
+  await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'append'), { stride: 1_000 });
+}
 
-test('fonts that arrive late are not applied', async ({ page }) => {
+test('fonts that arrive late give the same picture as fonts that arrive at once', async ({ page, context }) => {
+  await showPut(page);
+  await expect.poll(() => loadedFamilies(page)).toEqual(['Inter Variable', 'JetBrains Mono Variable']);
+
+  const latePage = await context.newPage();
   let release = () => {};
-  const fontsReleased = new Promise<void>((fulfil) => {
-    release = fulfil;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
   });
-  await page.route('**/*.woff2', async (route) => {
-    await fontsReleased;
+  let heldCount = 0;
+  await latePage.route('**/*.woff2', async (route) => {
+    heldCount++;
+    await released;
     await route.continue();
   });
-  // The load event would wait for the fonts.
-  await page.goto('./?seed=1', { waitUntil: 'domcontentloaded' });
-  // The scripting API does not wait for them.
-  expect(await page.evaluate(() => typeof window.etcdscope?.run)).toBe('function');
-  await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
-  await expect(page.locator('[data-stage-member]')).toHaveCount(5);
-  const loaded = page.waitForLoadState('load');
+  await showPut(latePage);
+  await expect.poll(() => heldCount, 'the page and the painter each ask for both fonts').toBe(4);
+  await expect(latePage.locator('[data-stage-member]')).toHaveCount(5);
+  expect(await loadedFamilies(latePage)).toEqual([]);
+
   release();
-  await loaded;
-  expect(await families(page)).toEqual([]);
+  await expect.poll(() => largestDifference(page, latePage)).toBeLessThan(ANTIALIASING);
 });
 
 test('the page uses the system font if the fonts fail to load', async ({ page }) => {
   await page.route('**/*.woff2', (route) => route.abort());
   await openPage(page);
   await expect(page.locator('[data-stage-member]')).toHaveCount(5);
-  expect(await families(page)).toEqual([]);
+  expect(await loadedFamilies(page)).toEqual([]);
 });

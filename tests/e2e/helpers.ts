@@ -9,6 +9,8 @@ import type { Run } from '../../src/workers/index.ts';
 export const SECOND = 1_000_000;
 
 export interface PageOptions {
+  /** The load event waits for the fonts, so a test that holds them back must not wait for it. */
+  readonly waitUntil?: 'load' | 'domcontentloaded';
   readonly seed?: number;
   readonly theme?: 'light' | 'dark' | 'black';
   readonly language?: 'en' | 'zh';
@@ -23,7 +25,7 @@ export interface PageOptions {
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
   const { seed = 1, theme = 'light', language = 'en', hints = false, firstVisit = false, presentation = false } = options;
   await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : hints ? 1 : 9, chipsDone: [], hall: presentation });
-  await openPaused(page, `./?seed=${seed}`);
+  await openPaused(page, `./?seed=${seed}`, options.waitUntil);
 }
 
 /** Opens the page without a seed, so that a reload continues its run, and pauses it. */
@@ -33,9 +35,9 @@ export async function openUnseeded(page: Page, address = './'): Promise<void> {
   await pauseWhenReady(page); // a link may replace the first run
 }
 
-async function openPaused(page: Page, address: string): Promise<void> {
+async function openPaused(page: Page, address: string, waitUntil: PageOptions['waitUntil'] = 'load'): Promise<void> {
   const pausing = await page.addInitScript(pauseFirstRun);
-  await page.goto(address);
+  await page.goto(address, { waitUntil });
   await pausing.dispose();
   await ready(page);
 }

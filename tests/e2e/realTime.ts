@@ -18,27 +18,6 @@ export async function slowDownPlayback(page: Page): Promise<void> {
   }, SLOWEST);
 }
 
-/**
- * Makes the page use its bundled fonts on a slow machine too. It keeps the system font if its scripts downloaded slowly, or if a
- * timeout passes before the fonts have loaded, so this hides the download times and defers timers while a font is loading.
- */
-export async function ignoreFontDeadlines(context: BrowserContext): Promise<void> {
-  await context.addInitScript(() => {
-    const entriesOf = performance.getEntriesByType.bind(performance);
-    performance.getEntriesByType = (type) => (type === 'resource' ? [] : entriesOf(type));
-    let loadingCount = 0;
-    const { load } = FontFace.prototype;
-    FontFace.prototype.load = function () {
-      loadingCount++;
-      return load.call(this).finally(() => loadingCount--);
-    };
-    const startTimer = window.setTimeout.bind(window);
-    const deferrable = (callback: () => void, delayMs?: number): number =>
-      startTimer(() => (loadingCount > 0 ? deferrable(callback, 10) : callback()), delayMs);
-    Object.assign(window, { setTimeout: deferrable });
-  });
-}
-
 /** Keeps a toast until it is closed or replaced. */
 export async function keepToasts(context: BrowserContext): Promise<void> {
   await context.addInitScript(dropTimers, DISMISS_AFTER_MS);

@@ -3,9 +3,7 @@
  * quota and preset of the URL. A link to a lesson or the like replaces it before the first render. `?notes=` and `?live` mount
  * other pages instead.
  */
-import { enableFormsInFrame } from '../core/hosting/sandboxedFrame.ts';
-import { playLessonFiles } from '../learn/lessons/openLesson.ts';
-import '../core/fonts/preloadFonts.ts';
+
 import { createRoot } from 'react-dom/client';
 import {
   DEFAULT_RUN,
@@ -19,9 +17,8 @@ import {
 } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { installFocusRecovery } from '../core/focus/focusRecovery.ts';
-import { loadFontFaces } from '../core/fonts/loadFontFaces.ts';
-import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
-import { installFonts, WEB_FONTS } from '../core/fonts/webFonts.ts';
+import { installFonts } from '../core/fonts/webFonts.ts';
+import { enableFormsInFrame } from '../core/hosting/sandboxedFrame.ts';
 import { embeddedAssignment, thisCopy } from '../core/hosting/thisCopy.ts';
 import { blockInputMethodKeys } from '../core/keyboard/keyEvents.ts';
 import { afterFirstPaint, deferLazyChunks } from '../core/lazy/afterFirstPaint.ts';
@@ -29,6 +26,7 @@ import { listenForDrags } from '../core/pointer/drag.ts';
 import { supportPageTranslation } from '../core/rendering/pageTranslation.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { classRecord } from '../learn/classroom/storedClass.ts';
+import { playLessonFiles } from '../learn/lessons/openLesson.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
@@ -58,6 +56,7 @@ import { whenLinkOpened } from './whenLinkOpened.ts';
 /** From the moment at which the first view is complete, however long that takes. Leaves the network to a first command; ms. */
 const PRECACHE_DELAY_MS = 4_000;
 
+void installFonts();
 blockInputMethodKeys();
 listenForDrags();
 supportPageTranslation(document.body);
@@ -130,8 +129,8 @@ else if (canStart) {
     const opening = Promise.all([assignmentsOpened, contentOpened, resumed]);
     if (embed === undefined) void keepTab(app, left, opening);
     const linkOpened = linkKind && whenLinkOpened(app, opening, pageLoad);
-    // The scripting API is available at once; the first render waits for the link's content and for the fonts.
-    const rendered = render(Promise.all([linkOpened, installFonts(PRELOADED_FONTS, linkOpened ?? whenStarted(first))]));
+    // The scripting API is available at once; the first render waits for the link's content.
+    const rendered = render(linkOpened);
     window.etcdscope = createScriptingApi(app, rendered);
     const startAutosave = async () => {
       await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
@@ -152,7 +151,6 @@ else if (canStart) {
 
 /** Downloads what only a later visit needs. */
 function precache(app: AppServices): void {
-  if (PRELOADED_FONTS === undefined) void loadFontFaces(WEB_FONTS);
   // The development server's files change too often to cache.
   if (import.meta.env.PROD && thisCopy().isSite)
     void import('./offline/registerServiceWorker.ts').then(({ registerServiceWorker }) => registerServiceWorker(app));

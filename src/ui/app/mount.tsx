@@ -7,6 +7,7 @@ import '../components/styles/subject.css';
 import { loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
+import { fontStore } from '../core/fonts/fontStore.ts';
 import { lazyService } from '../core/lazy/lazyService.ts';
 import type { StartRun } from '../core/stores/runs.ts';
 import { browserLanguage, createSettings, type SettingsStore } from '../core/stores/settings.ts';
@@ -24,7 +25,7 @@ const loadBranchManager = lazyService(async (app) =>
 interface MountedApp {
   readonly app: AppServices;
   /** Renders the app once `ready` has resolved and the language has loaded. */
-  render(ready: Promise<unknown>): Promise<void>;
+  render(ready?: Promise<unknown>): Promise<void>;
 }
 
 export function mount(element: HTMLElement, first: Run, start: StartRun, settings: SettingsStore): MountedApp {
@@ -40,7 +41,7 @@ export function mount(element: HTMLElement, first: Run, start: StartRun, setting
   const loadingMessages = loadMessages(settings.getState().language).catch(() => loadMessages('en'));
   // Without any language the app cannot render, so `public/begin.js` shows the error.
   loadingMessages.catch(reportError);
-  async function render(ready: Promise<unknown>): Promise<void> {
+  async function render(ready?: Promise<unknown>): Promise<void> {
     const [messages] = await Promise.all([loadingMessages, ready]);
     // Apply language, theme and sizes before the first render, so that nothing flashes.
     const initialSettings = settings.getState();
@@ -48,6 +49,11 @@ export function mount(element: HTMLElement, first: Run, start: StartRun, setting
     applyTheme(page, initialSettings, app.tokens);
     applyFontWidth(page, app.tokens);
     applyRegionSizes(page, initialSettings.sizes);
+    fontStore.subscribe(() => {
+      app.tokens.refresh();
+      applyFontWidth(page, app.tokens);
+      app.scheduler.invalidate();
+    });
     // Synchronous, so that no frame is painted between rendering and removing the first-paint placeholder.
     flushSync(() => root.render(<App app={app} messages={messages} />));
     document.getElementById('opening')?.remove();

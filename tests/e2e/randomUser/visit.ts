@@ -3,7 +3,6 @@
  */
 import type { Browser, Page } from '@playwright/test';
 import { chooseInlineMembers, makeTransparent, whileVisible } from '../fixtures.ts';
-import { ignoreFontDeadlines } from '../realTime.ts';
 import { findTextDefects } from '../textDefects.ts';
 import { MARKER, type StepSource } from './chooseSteps.ts';
 import { type Observation, observe } from './observe.ts';
@@ -111,7 +110,6 @@ async function openTab(browser: Browser): Promise<Page> {
   page.on('filechooser', () => undefined); // a listener keeps the chooser from opening
   await context.addInitScript('window.__name = (value) => value'); // tsx wraps functions in this helper
   for (const script of [trackBrowserWork, trackWorkers, installClock, stayOnPage]) await context.addInitScript(script);
-  await ignoreFontDeadlines(context);
   await chooseInlineMembers(context);
   return page;
 }

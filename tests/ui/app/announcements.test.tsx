@@ -23,7 +23,6 @@ let heard: string[];
 
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   heard = listenToAnnouncer();
   run = createSceneRun('open');
   app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));

@@ -193,7 +193,6 @@ function showPage(app: AppServices): () => Promise<string> {
     animation.finished.catch(() => {});
     return animation;
   });
-  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   return show(app, <App app={app} messages={ENGLISH} />);
 }
 

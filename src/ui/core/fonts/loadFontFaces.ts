@@ -1,4 +1,4 @@
-/** Loads `FontFace` objects. Used by the page and by the painter worker, which each need their own. */
+/** Loads fonts into a font set. The page and the painter worker each have their own. */
 
 export interface WebFont {
   readonly family: string;
@@ -6,9 +6,9 @@ export interface WebFont {
   readonly weight: string;
 }
 
-/** Returns the fonts that loaded; text falls back to system fonts for the others. */
-export async function loadFontFaces(fonts: readonly WebFont[]): Promise<readonly FontFace[]> {
-  const faces = fonts.map(({ family, url, weight }) => new FontFace(family, `url("${url}")`, { weight }));
-  const loads = await Promise.allSettled(faces.map((face) => face.load()));
-  return loads.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+/** Resolves when each font has loaded or failed. Text is drawn in a system font until then, and after a failure. */
+export async function loadFontFaces(set: Pick<FontFaceSet, 'add'>, fonts: readonly WebFont[]): Promise<void> {
+  const faces = fonts.map(({ family, url, weight }) => new FontFace(family, `url("${url}")`, { weight, display: 'swap' }));
+  for (const face of faces) set.add(face);
+  await Promise.allSettled(faces.map((face) => face.load()));
 }

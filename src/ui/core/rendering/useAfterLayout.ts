@@ -1,9 +1,9 @@
 /** Lets a component read sizes and scroll without forcing a layout. */
 import { type DependencyList, type RefObject, useCallback, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { observeSizes } from './observeSizes.ts';
 
 /**
- * Calls back between the browser's layout and its paint: after each change of `deps`, and whenever the element is resized. It
- * relies on a ResizeObserver, which reports once for an element that it starts to observe.
+ * Calls back between the browser's layout and its paint: after each change of `deps`, and whenever `observeSizes` reports.
  *
  * @param deps must also change when another element is mounted at `ref`
  * @returns a function that requests a call after the next layout
@@ -18,15 +18,15 @@ export function useAfterLayout<E extends Element>(
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
-    const observer = new ResizeObserver(() => onLayout(element));
+    const observe = () => observeSizes([element], () => onLayout(element));
+    let stopObserving = observe();
     request.current = () => {
-      observer.disconnect();
-      observer.observe(element);
+      stopObserving();
+      stopObserving = observe();
     };
-    request.current();
     return () => {
       request.current = undefined;
-      observer.disconnect();
+      stopObserving();
     };
   }, [ref, ...deps]);
   return useCallback(() => request.current?.(), []);

@@ -1,4 +1,4 @@
-/** Reads CSS custom properties (design tokens) for canvas drawing. Cached until the theme, mode or window size changes. */
+/** Reads CSS custom properties (design tokens) for canvas drawing. Cached until the theme, mode, fonts or window size change. */
 import { REM } from './pageScale.ts';
 import { termHue } from './termHue.ts';
 
@@ -86,7 +86,7 @@ function scaleOf(root: HTMLElement): number {
 /** A font narrower than Inter gets the same space as Inter. */
 function measureWidthFactor(family: string): number {
   // Skip measuring if possible: the first `measureText` costs as much as rendering a region.
-  if ([...document.fonts].some((face) => face.family.startsWith('Inter'))) return 1;
+  if ([...document.fonts].some((face) => face.family.includes('Inter') && face.status === 'loaded')) return 1;
   const context = document.createElement('canvas').getContext('2d');
   if (context === null) return 1;
   context.font = `${SAMPLE.font} ${family}`;

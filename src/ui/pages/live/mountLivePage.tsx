@@ -1,8 +1,6 @@
 /** Entry point of the live page (`etcdscope live`), which shows a real cluster and starts no simulation. */
 import type { Root } from 'react-dom/client';
 import { ENGLISH, loadMessages } from '../../../i18n/index.ts';
-import { loadFontFaces } from '../../core/fonts/loadFontFaces.ts';
-import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { parseSettings } from '../../core/stores/settings.ts';
 import { applyPlainTheme } from '../../core/theme/applyTheme.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
@@ -16,7 +14,6 @@ export function mountLivePage(root: Root): void {
     WEB_STORAGE.settings.read(),
   );
   applyPlainTheme(page, theme);
-  void loadFontFaces(WEB_FONTS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));
   const live = createLiveCluster(ENGLISH);
   const show = (messages: typeof ENGLISH) => root.render(<LivePage live={live} language={language} initialMessages={messages} />);
   // Fall back to English if the language chunk fails to load.

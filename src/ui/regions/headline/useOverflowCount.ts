@@ -1,5 +1,6 @@
 /** Measures whether a text fits its box, so that the caller can try other forms of it, one after the other. */
 import { useLayoutEffect, useState } from 'react';
+import { fontStore } from '../../core/fonts/fontStore.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 
 /** Glyphs and the targets of links reach this far beyond their lines, px. */
@@ -12,18 +13,13 @@ export function useOverflowCount(box: HTMLElement | null, text: string, maxCount
   useLayoutEffect(() => {
     if (!box) return;
     const measure = () => {
-      const size = `${box.offsetWidth} ${box.offsetHeight} ${document.fonts.status}`;
+      const size = `${box.offsetWidth} ${box.offsetHeight} ${fontStore.getState().isSettled}`;
       const count = overflow?.count ?? 0;
       if (overflow !== undefined && overflow.size !== size) setLast(undefined);
       else if (count < maxCount && box.scrollHeight > box.clientHeight + TOLERANCE) setLast({ text, size, count: count + 1 });
     };
     // A line also grows while its text stays the same, when a link joins it.
-    const stopObserving = observeSizes([box, ...box.children], measure);
-    document.fonts.addEventListener('loadingdone', measure);
-    return () => {
-      stopObserving();
-      document.fonts.removeEventListener('loadingdone', measure);
-    };
+    return observeSizes([box, ...box.children], measure);
   }, [box, text, maxCount, overflow]);
   return overflow?.count ?? 0;
 }

@@ -21,7 +21,7 @@ export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
   return {
     hasChanged(inputs) {
       const before = previous;
-      previous = [tokens.version(), document.fonts.status, ...inputs];
+      previous = [tokens.version(), ...inputs];
       return previous.some((value, i) => value !== before[i]);
     },
     styleOf(fontSize) {

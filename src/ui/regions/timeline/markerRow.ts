@@ -18,7 +18,7 @@ export function createMarkerRow(tokens: Tokens): (ctx: Measurer, view: ScrubberV
   const widths = new Map<string, number>();
 
   function widthOf(ctx: Measurer, font: string, text: string): number {
-    const key = `${font} ${text}`;
+    const key = `${tokens.version()} ${font} ${text}`;
     const known = widths.get(key);
     if (known !== undefined) return known;
     if (widths.size > MAX_CACHED_WIDTHS) widths.clear();

@@ -9,7 +9,6 @@ import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 test('the burst is searched for again only after the playhead has passed an event', () => {
-  Object.assign(document, { fonts: document.fonts ?? new EventTarget() });
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   app.scheduler.attach(undefined);

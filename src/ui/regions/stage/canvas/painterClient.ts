@@ -1,5 +1,5 @@
 /** One interface for sending updates to the stage's painter, whether it runs on the main thread or in a worker. */
-import { fontsInUse } from '../../../core/fonts/webFonts.ts';
+import { WEB_FONTS } from '../../../core/fonts/webFonts.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { createPainter, type Paintable } from './painter.ts';
 import type { PainterReply, PainterUpdate } from './painterWorker.ts';
@@ -30,7 +30,7 @@ export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
  */
 export function workerPainter(worker: Worker, canvas: HTMLCanvasElement): PainterClient {
   const offscreen = canvas.transferControlToOffscreen();
-  worker.postMessage({ canvas: offscreen, fonts: fontsInUse() } satisfies PainterUpdate, [offscreen]);
+  worker.postMessage({ canvas: offscreen, fonts: WEB_FONTS } satisfies PainterUpdate, [offscreen]);
   let layout: StageLayout | undefined;
   let optionsSent = 0;
   worker.addEventListener('message', ({ data }: MessageEvent<PainterReply>) => {

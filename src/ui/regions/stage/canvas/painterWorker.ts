@@ -16,7 +16,7 @@ export interface PainterUpdate {
   readonly time?: number;
   /** Whether playback is running. */
   readonly isPlaying?: boolean;
-  /** Fonts that the page has loaded. A worker has its own font set and must load them again. */
+  /** The page's fonts. A worker has its own font set and must load them again. */
   readonly fonts?: readonly WebFont[];
 }
 
@@ -25,7 +25,7 @@ export type PainterReply = 'ready' | number;
 
 /** The part of the worker's global scope that is used here. */
 interface PainterScope {
-  readonly fonts?: { add(face: FontFace): void };
+  readonly fonts: FontFaceSet;
   postMessage(message: PainterReply): void;
   addEventListener(type: 'message', listener: (event: MessageEvent<PainterUpdate>) => void): void;
 }
@@ -33,7 +33,8 @@ interface PainterScope {
 const scope = self as unknown as PainterScope; // the DOM library types `self` as a window
 const interpolator = createPlayheadInterpolator();
 let painter: StagePainter | undefined;
-let fontsLoaded: Promise<void> | undefined;
+let options: PaintOptions | undefined;
+let hasFonts = false;
 /** Ids of the messages that the latest update has removed. */
 let arrived: readonly number[] = [];
 let isScheduled = false;
@@ -47,7 +48,8 @@ scope.addEventListener('message', ({ data }) => {
   if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
   data.canvas?.addEventListener('contextrestored', scheduleRepaint);
   if (data.options !== undefined) {
-    painter?.setOptions(data.options);
+    options = data.options;
+    painter?.setOptions(hasFonts ? options : withInterimFonts(options));
     optionsReceived++;
   }
   if (data.time !== undefined) {
@@ -57,10 +59,10 @@ scope.addEventListener('message', ({ data }) => {
     painter?.update({ ...data.delta, flights: { changed, removed: isLagging ? arrived : [...arrived, ...removed] } });
     arrived = isLagging ? removed : [];
   }
-  if (data.fonts !== undefined) fontsLoaded = loadWorkerFonts(data.fonts);
-  if (data.labels !== undefined) void showLabels(data.labels);
+  if (data.fonts !== undefined) void loadFonts(data.fonts);
+  if (data.labels !== undefined) painter?.setLabels(data.labels);
   if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.isPlaying ?? false);
-  if (data.options !== undefined || data.delta !== undefined) paintedTime = undefined;
+  if (data.options !== undefined || data.delta !== undefined || data.labels !== undefined) paintedTime = undefined;
   scheduleDraw();
 });
 scope.postMessage('ready');
@@ -93,14 +95,17 @@ function draw(): void {
   if (interpolator.isMoving(now)) scheduleDraw();
 }
 
-/** Waits for the fonts, so that a label is never painted in a fallback font first. */
-async function showLabels(labels: readonly FlightLabel[]): Promise<void> {
-  await fontsLoaded;
-  painter?.setLabels(labels);
+async function loadFonts(fonts: readonly WebFont[]): Promise<void> {
+  await loadFontFaces(scope.fonts, fonts);
+  hasFonts = true;
+  if (options !== undefined) painter?.setOptions(options);
   scheduleRepaint();
 }
 
-async function loadWorkerFonts(fonts: readonly WebFont[]): Promise<void> {
-  for (const face of await loadFontFaces(fonts)) scope.fonts?.add(face);
-  scheduleRepaint();
+/**
+ * In a worker, Chromium resolves a list of font families only once, even if one of them loads later. Until the fonts have loaded,
+ * the lists therefore end in one more fallback, which makes them other lists.
+ */
+function withInterimFonts({ colours, ...rest }: PaintOptions): PaintOptions {
+  return { ...rest, colours: { ...colours, ui: `${colours.ui}, serif`, mono: `${colours.mono}, serif` } };
 }

@@ -5,8 +5,9 @@ import { memberName } from '../../../../base/index.ts';
 import { type KnownKeys, withoutMarks } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
+import { fontStore } from '../../../core/fonts/fontStore.ts';
 import type { TextFont } from '../../../core/format/textWidth.ts';
-import { useRun, useRunState } from '../../../core/hooks.ts';
+import { useRun, useRunState, useStore } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/playhead/useHistoryQuery.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { baseRadiusOf } from '../geometry/ring.ts';
@@ -19,7 +20,7 @@ const MAX_CLIENTS_BESIDE_STORE = 2;
 export function useListFont(): TextFont {
   const { tokens } = useApp();
   const fontSize = Math.round(tokens.scale() * Math.max(13, Math.round(baseRadiusOf(tokens) / 5) + 4));
-  const charWidth = tokens.fontWidthFactor();
+  const charWidth = useStore(fontStore, () => tokens.fontWidthFactor());
   return useMemo(() => ({ fontSize, charWidth }), [fontSize, charWidth]);
 }
 
