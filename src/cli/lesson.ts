@@ -1,9 +1,8 @@
 /** `npm run lesson -- FILE`: compiles YAML lessons into run files that the page opens. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { compile, formatReport, LessonError, type ReportEntry, readSource } from '../compiler/index.ts';
+import { compile, formatReport, LessonError, type ReportEntry } from '../compiler/index.ts';
 import { CATALOG, describeUnknown, runWithChallenge } from '../lessons/index.ts';
-import { writeRunFile } from '../runs/index.ts';
 import { UNSAFE_SWITCHES } from '../sim/index.ts';
 import {
   type CompiledFile,
@@ -17,8 +16,9 @@ import {
   lessonFile,
   readCatalog,
 } from './lesson/compileBuiltIn.ts';
+import { readLessonForRunFiles, toReadableRunFile } from './lesson/runFileLimits.ts';
 import { invocationOf } from './shared/installation.ts';
-import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
+import { reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
        ${invocationOf('lesson')} --ours [ID…]
@@ -60,7 +60,7 @@ process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.arg
 async function compileFiles(files: readonly string[]): Promise<boolean> {
   let hasFailure = false;
   for (const file of files) {
-    const { scenes, challenge, report } = await compile(readSource(readTextFile(file), file));
+    const { scenes, challenge, report } = await compile(readLessonForRunFiles(file));
     process.stdout.write(formatReport(file, report));
     hasFailure ||= report.some(({ isFailure }) => isFailure);
     const stem = join(dirname(file), basename(file).replace(/\.ya?ml$/, ''));
@@ -68,7 +68,7 @@ async function compileFiles(files: readonly string[]): Promise<boolean> {
     if (challenge !== undefined) runs.set('-challenge', runWithChallenge(challenge));
     for (const [suffix, run] of runs) {
       const path = `${stem}${suffix}.etcdscope.json`;
-      writeOutput(path, Buffer.from(writeRunFile(run), 'latin1'));
+      writeOutput(path, Buffer.from(toReadableRunFile(run, path), 'latin1'));
       console.log(`written: ${path}`);
     }
   }

@@ -4,7 +4,8 @@ import { utf8Decode } from '../base/index.ts';
 import { ENGLISH, formatHint } from '../i18n/index.ts';
 import { SECOND } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
-import { decodeText, integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
+import { integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
+import { decodeText } from './shared/readInputFiles.ts';
 import { runRepl } from './shell/repl.ts';
 import { type CommandOutput, Terminal } from './shell/terminal.ts';
 

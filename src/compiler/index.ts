@@ -7,7 +7,7 @@ export { type RunLesson, writeRunAsLesson } from './lessonFromRun.ts';
 export { nextTask } from './nextTask.ts';
 export { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
 export { formatReport, type ReportEntry } from './report.ts';
-export { decodeLessonFile } from './sourceText.ts';
+export { decodeLessonFile, TOO_LARGE } from './sourceText.ts';
 export { copyLesson } from './starts/copyLesson.ts';
 export { exampleLesson } from './starts/exampleLesson.ts';
 export { type Vocabulary, vocabularyOf } from './vocabulary.ts';

@@ -1,7 +1,7 @@
 /** Reading a lesson file: texts survive YAML, and mistakes are rejected with their line before anything plays. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decodeText } from '../../src/cli/shared/parseArguments.ts';
+import { decodeText } from '../../src/cli/shared/readInputFiles.ts';
 import { COMMAND_FUNCTIONS } from '../../src/compiler/commandRunner.ts';
 import { LessonError } from '../../src/compiler/index.ts';
 import { readSource } from '../../src/compiler/readLessonFile.ts';

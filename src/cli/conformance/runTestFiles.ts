@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { RaftPanic } from '../../engine/raft/index.ts';
-import { readTextFile } from '../shared/parseArguments.ts';
+import { readTextFile } from '../shared/readInputFiles.ts';
 import { createConfChangePlayer } from './confChangeFiles.ts';
 import { type DataFile, type Directive, parseDataFile, printDataFile } from './dataDrivenFormat.ts';
 import { createInteractionPlayer } from './interactionCommands.ts';

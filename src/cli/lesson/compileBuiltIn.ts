@@ -20,7 +20,7 @@ import {
 import { type Catalog, type Challenge, type CompiledDrill, type CompiledLesson, INTRO_ID } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import { readTextFile } from '../shared/parseArguments.ts';
+import { readTextFile } from '../shared/readInputFiles.ts';
 
 const FOLDER = join(import.meta.dirname, '../../lessons');
 

@@ -1,7 +1,7 @@
 /** Reads and validates a session file (tests/recorded/etcdctl/README.md). Errors name the path of the field. */
 import { optionsError } from '../../engine/server/index.ts';
 import { dictionary, flag, integer, type Json, list, optional, required, word } from '../../runs/index.ts';
-import { readJson } from '../shared/parseArguments.ts';
+import { readJson } from '../shared/readInputFiles.ts';
 import { anyJson, byType, createReader, orDefault, type Reader, string } from './sessionFieldReader.ts';
 
 /** Which members a command talks to. */
