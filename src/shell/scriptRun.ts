@@ -298,7 +298,11 @@ export class ScriptRun implements RunningProgram, ShellHost {
       `${INTERNAL_COMMANDS.end} $? "$(declare -a)" "$(declare -A)"`,
     ];
     const source = preprocessSource(lines.filter((line) => line !== '').join('\n'));
-    const result = await bash.exec(source, { rawScript: true, signal: this.#abort.signal });
+    const result = await bash.exec(source, {
+      rawScript: true,
+      signal: this.#abort.signal,
+      env: { OLDPWD: session.previousFolder },
+    });
     if (this.#isStopped) return await never();
     // The shell's own output; commands have already written theirs.
     if (result.stdout !== '') this.io.stdout(toBytes(result.stdout), undefined);
@@ -315,6 +319,7 @@ export class ScriptRun implements RunningProgram, ShellHost {
     const { session } = this;
     session.define(text);
     session.folder = env.PWD ?? session.folder;
+    session.previousFolder = env.OLDPWD ?? session.previousFolder;
     session.saveOptions(env.SHELLOPTS ?? '');
     session.isTraced = env[TRACED] === '1';
     this.#keep(Object.entries(env));

@@ -16,7 +16,7 @@ import { quoteWord } from './tokenize.ts';
 const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
   start:
     'etcd goreman docker docker-compose podman podman-compose nerdctl crictl kubectl oc helm systemctl service nohup supervisorctl minikube kind kubeadm',
-  install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
+  install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd install',
   log: 'journalctl dmesg',
   options: 'vi vim nano emacs',
   stop: 'kill pkill killall reboot poweroff halt',

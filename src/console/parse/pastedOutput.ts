@@ -39,7 +39,7 @@ const COMMAND_LIKE_OUTPUT = /^ETCD_\w+="[^"]*"$|^\s+\S.*(?:\t| - )|\[flags\]|^(?
 /** Commands that `isCommandLine` leaves out, because they might be passwords or are rare in scripts. */
 const OTHER_COMMANDS = [
   /^(?:version|defrag|txn|help|ls|pwd|date|history|jobs|wait)(?: |$)/,
-  /^(?:(?:head|tail|touch|chmod|sed|awk|wc|tee|env) |\.\/\S|--endpoints\b)/,
+  /^(?:(?:head|tail|touch|chmod|chown|chgrp|sed|awk|wc|tee|env) |\.\/\S|--endpoints\b)/,
   /[|;&(] *etcdctl /,
   // An alias, a variable or a misspelling in place of etcdctl.
   /^[$a-z][\w{}-]* (?:put|get|del|watch) /,

@@ -66,6 +66,8 @@ export class SessionState {
   reportsHiddenErrors = false;
   mirror: FileMirror | undefined;
   folder = HOME;
+  /** `$OLDPWD`, where `cd -` goes. */
+  previousFolder = HOME;
   readonly #parser: Bash;
 
   constructor(functions: Set<string>, missingValues: MissingValues, clock: Clock, fs = new Files(clock)) {
@@ -84,6 +86,7 @@ export class SessionState {
     for (const name of this.integers) forked.integers.add(name);
     forked.arrays = this.arrays;
     forked.folder = this.folder;
+    forked.previousFolder = this.previousFolder;
     return forked;
   }
 

@@ -5,7 +5,7 @@ const BUILTINS =
   ': . [ alias builtin cd command declare dirs eval exec getopts hash let local exit mapfile popd printf pushd pwd read readarray readonly return set shift shopt source test trap type typeset unalias wait jobs kill break continue';
 /** Excludes what the console runs itself: echo, true, false, sleep, curl, and etcdctl's `help`. */
 const PROGRAMS =
-  'cat less more ls ll mkdir rmdir touch rm cp mv ln chmod readlink head tail wc stat grep fgrep egrep rg sed awk sort uniq comm cut paste tr rev nl fold expand unexpand strings split column join tee find basename dirname tree du env printenv history xargs bash sh jq base64 diff date timeout seq expr md5sum sha1sum sha256sum file which tac hostname whoami od gzip gunzip zcat clear dd xxd hexdump hd yes truncate fallocate mktemp bc id su man nice nohup stdbuf setsid uuidgen openssl shuf uname nproc cmp flock trap fg bg disown';
+  'cat less more ls ll mkdir rmdir touch rm cp mv ln chmod chown chgrp readlink head tail wc stat grep fgrep egrep rg sed awk sort uniq comm cut paste tr rev nl fold expand unexpand strings split column join tee find basename dirname tree du env printenv history xargs bash sh jq base64 diff date timeout seq expr md5sum sha1sum sha256sum file which tac hostname whoami od gzip gunzip zcat clear dd xxd hexdump hd yes truncate fallocate mktemp bc id su man nice nohup stdbuf setsid uuidgen openssl shuf uname nproc cmp flock trap fg bg disown';
 
 export const SHELL_PROGRAMS: readonly string[] = PROGRAMS.split(' ');
 export const SHELL_BUILTINS: readonly string[] = BUILTINS.split(' ');

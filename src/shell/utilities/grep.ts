@@ -1,6 +1,7 @@
 /**
  * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and
- * prefers the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
+ * prefers the first alternative to the longest. just-bash still selects the lines, unless a Perl pattern has a lookaround, which
+ * its engine lacks. The matches within the lines are extracted here.
  */
 import type { ExecResult } from 'just-bash/browser';
 import { escapeRegExp } from '../../base/index.ts';
@@ -12,6 +13,7 @@ const OPTIONS =
   'E,extended-regexp F,fixed-strings P,perl-regexp G,basic-regexp i,ignore-case v,invert-match w,word-regexp x,line-regexp c,count ' +
   'l,files-with-matches L,files-without-match n,line-number h,no-filename o,only-matching q,quiet,silent r,R,recursive line-buffered ' +
   'm,max-count= A,after-context= B,before-context= C,context= e,regexp= f,file= include= exclude= exclude-dir=';
+const MATCHES_NOTHING = '.^';
 
 /**
  * @param name grep, egrep or fgrep
@@ -37,30 +39,54 @@ export async function runGrep(name: string, args: readonly string[], run: RunOri
   if (invalid !== undefined) return failed(`${name}: ${invalid[1]}: invalid argument of -${invalid[0]}`, 2);
   if (valuesOf('m').at(-1) === '0') return exitWith(1);
   if (files.length === 0 && has('rlL')) files.push(has('r') ? '.' : '-');
+  const translated = patterns.flatMap((each) => each.split('\n').map((pattern) => translate(pattern, syntax)));
+  const either = translated.join('|');
+  const source = has('x') ? `^(?:${either})$` : has('w') ? `(?<!\\w)(?:${either})(?!\\w)` : either;
+  const regexFlags = has('i') || (syntax === 'perl' && patterns[0]?.startsWith('(?i)') === true) ? 'is' : 's';
+  const hasLookaround = syntax === 'perl' && /\(\?<?[=!]/.test(either);
+  const handledHere = hasLookaround ? /^(?:[efoGPiwx]|line-buffered)$/ : /^(?:[efoG]|line-buffered)$/;
   const flags = options.flatMap(([option, value]) => {
-    if (/^(?:[efoG]|line-buffered)$/.test(option)) return [];
+    if (handledHere.test(option)) return [];
     return option.length > 1 ? [`--${option}=${value}`] : /[mABC]/.test(option) ? [`-${option}`, value] : [`-${option}`];
   });
-  const translated = patterns.flatMap((each) => each.split('\n').map((pattern) => translate(pattern, syntax)));
-  // just-bash misreads `\?` and `\<`, so it gets the translation too, without the lookarounds that its engine lacks.
-  const isPosix = syntax === 'basic' || syntax === 'extended';
-  const selecting = isPosix ? ['-E', '-e', translated.join('\n').replace(/\(\?<?=\\w\)/g, '')] : ['-e', patterns.join('\n')];
+  const readAll = () => run([has('r') ? '-hr' : '-h', '-e', '', '--', ...files]);
+  const selecting = hasLookaround ? await selectLines(source, regexFlags, readAll) : patternArguments(syntax, patterns, translated);
+  if (selecting === undefined) return failed(`${name}: invalid regular expression: ${patterns.join('\n')}`, 2);
   const withoutPatterns = has('f') ? ['-f', '/dev/null'] : [];
   const rest = [...(patterns.length > 0 ? selecting : withoutPatterns), '--', ...files];
   if (!has('o') || has('clLq')) return await run([...flags, ...rest]);
   if (has('ABC')) return unsupported(name, '-o with context lines');
 
-  const either = translated.join('|');
-  const source = has('x') ? `^(?:${either})$` : has('w') ? `(?<!\\w)(?:${either})(?!\\w)` : either;
   const result = await run([...flags, '-n', ...rest]);
   const prefix = (files.length > 1 || has('r')) && !has('h') ? /^(.*?:)(\d+:)(.*)$/s : /^()(\d+:)(.*)$/s;
-  const isCaseless = has('i') || (syntax === 'perl' && patterns[0]?.startsWith('(?i)') === true);
   const lines = (has('v') ? [] : result.stdout.split('\n').slice(0, -1)).flatMap((selected) => {
     const [, file = '', number = '', line = ''] = prefix.exec(selected) ?? [];
-    const matches = matchesIn(line, source, isCaseless ? 'is' : 's', syntax !== 'perl' && source.includes('|'));
+    const matches = matchesIn(line, source, regexFlags, syntax !== 'perl' && source.includes('|'));
     return matches.map((match) => `${file}${has('n') ? number : ''}${match}\n`);
   });
   return { ...result, stdout: lines.join('') };
+}
+
+/** just-bash misreads `\?` and `\<`, so it gets POSIX patterns in translation, without the lookarounds that its engine lacks. */
+function patternArguments(syntax: Syntax, patterns: readonly string[], translated: readonly string[]): readonly string[] {
+  const isPosix = syntax === 'basic' || syntax === 'extended';
+  return isPosix ? ['-E', '-e', translated.join('\n').replace(/\(\?<?=\\w\)/g, '')] : ['-e', patterns.join('\n')];
+}
+
+/** The arguments that select the matching lines by their whole text. Undefined if the pattern is invalid. */
+async function selectLines(
+  source: string,
+  flags: string,
+  readAll: () => Promise<ExecResult>,
+): Promise<readonly string[] | undefined> {
+  const lines = new Set((await readAll()).stdout.split('\n'));
+  try {
+    const pattern = compile(source, flags);
+    const matching = [...lines].filter((line) => pattern.test(line));
+    return matching.length === 0 ? ['-E', '-e', MATCHES_NOTHING] : ['-Fx', '-e', matching.join('\n')];
+  } catch {
+    return undefined;
+  }
 }
 
 type Syntax = 'fixed' | 'basic' | 'extended' | 'perl';

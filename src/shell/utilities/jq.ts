@@ -14,6 +14,8 @@ const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|[\w.]+/g;
 const BASE64 = /(?<=")(?:[A-Za-z\d+/]{4}){5,}(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?(?=")/g;
 const NO_OUTPUT = 4;
 const FILTER_FAILED = 5;
+/** In the filter, as opposed to the input. */
+const SYNTAX_ERROR = /^jq: parse error: (?!.*JSON)(.*at position \d+.*)/;
 const CAUGHT = '__caught_error__';
 
 export async function runJq(args: readonly string[], run: RunOriginal, read: ReadText, fs: IFileSystem): Promise<ExecResult> {
@@ -45,7 +47,7 @@ export async function runJq(args: readonly string[], run: RunOriginal, read: Rea
   const { filter, freeVariables, unsupported: construct } = addChecks(given, standIns);
   if (construct !== undefined) return unsupported('jq', construct);
   const undefinedVariable = freeVariables.find((name) => !variables.includes(name));
-  if (undefinedVariable !== undefined) return failed(`jq: error: $${undefinedVariable} is not defined\njq: 1 compile error`, 3);
+  if (undefinedVariable !== undefined) return compileError(`$${undefinedVariable} is not defined`);
 
   // Only numbers get stand-ins. Strings keep their digits.
   const substitute = (json: string) => json.replace(STRING_OR_NUMBER, (token) => standIns.get(token) ?? token);
@@ -62,10 +64,21 @@ export async function runJq(args: readonly string[], run: RunOriginal, read: Rea
   const result = await (isUnchanged
     ? runOn(hasOption(/^--jsonargs$/) ? files.map(substitute) : files)
     : withTemporaryFile(fs, substitute(input), (path) => runOn([path])));
+  if (SYNTAX_ERROR.test(result.stderr)) return await reportSyntaxError(given, run);
   if (result.stderr.includes(INEXACT) || result.stdout.includes(INEXACT))
     return unsupported('jq', 'computing with an integer beyond 2^53');
   const originals = invert(standIns);
   return { ...result, stdout: replaceIntegers(result.stdout, originals), stderr: replaceIntegers(result.stderr, originals) };
+}
+
+function compileError(message: string): ExecResult {
+  return failed(`jq: error: ${message}\njq: 1 compile error`, 3);
+}
+
+/** Runs the filter as it was typed, because the checks have moved the error's position. */
+async function reportSyntaxError(filter: string, run: RunOriginal): Promise<ExecResult> {
+  const { stderr } = await run(['-n', filter]);
+  return compileError(SYNTAX_ERROR.exec(stderr)?.[1] ?? 'syntax error');
 }
 
 /** After an error, jq continues with the next input. just-bash discards all output, so the filter is rerun with errors caught. */

@@ -53,6 +53,8 @@ const SUPPORTED: ReadonlyMap<string, string> = new Map(
     basename: 'a,multiple s,suffix=',
     bc: 'l,mathlib q,quiet',
     bg: '',
+    chgrp: 'R,recursive h',
+    chown: 'R,recursive h',
     clear: 'x',
     cmp: 's,silent,quiet',
     dirname: '',

@@ -27,6 +27,8 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   // Ubuntu's alias.
   ['ll', (args, input) => list(['-alF', ...args], input)],
   ['touch', touch],
+  ['chown', (args, input) => changeOwner('chown', args, input)],
+  ['chgrp', (args, input) => changeOwner('chgrp', args, input)],
   ['sha1sum', checksumTool('sha1sum', sha1)],
   ['sha256sum', checksumTool('sha256sum', sha256)],
   ...GENERATORS,
@@ -128,6 +130,16 @@ async function setSize(args: readonly string[], { fs, folder }: ToolInput): Prom
     await saveBytes(fs, folder, path, data.slice(0, size).padEnd(size, '\0'));
   }
   return { stdout: '', stderr: '', exitCode: 0 };
+}
+
+/** Files have no owners here, so this only checks that they exist. */
+async function changeOwner(name: string, args: readonly string[], { fs, folder }: ToolInput): Promise<ExecResult> {
+  const [, ...paths] = withoutFlags(args);
+  if (paths.length === 0) return failed(`${name}: missing operand`);
+  for (const path of paths)
+    if (!(await fs.exists(fs.resolvePath(folder, path))))
+      return failed(`${name}: cannot access '${path}': No such file or directory`);
+  return successWith('');
 }
 
 /** `mktemp`, `mktemp -d`. */
