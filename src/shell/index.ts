@@ -40,6 +40,10 @@ function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
     if (shell === undefined) files.push([absolutePath(HOME, path), data, clock.stamp()]);
     else shell.save(path, data);
   };
+  const read: Scripts['read'] = async (path) => {
+    if (shell !== undefined) return await shell.read(path);
+    return files.findLast(([saved]) => saved === absolutePath(HOME, path))?.[1];
+  };
   return {
     fork: () => scriptsFrom({ clock, files, functions, missingValues, shell }, {}),
     startClock: (now) => {
@@ -63,9 +67,10 @@ function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
       return shell;
     },
     save,
-    saveLater: (path, data) => {
-      saving = data.then((arrived) => {
-        save(path, arrived);
+    saveLater: ({ path, isAppended }, data) => {
+      saving = data.then(async (arrived) => {
+        const kept = isAppended ? await read(path) : undefined;
+        save(path, (kept ?? '') + arrived);
         saving = undefined;
       });
     },
@@ -75,9 +80,6 @@ function scriptsFrom(origin: Origin, options: ScriptsOptions): Scripts {
       return FOLDERS.includes(folder) || files.some(([saved]) => foldersOf(saved).includes(folder));
     },
     hasUserData: () => shell?.hasUserData() ?? files.length > 0,
-    read: async (path) => {
-      if (shell !== undefined) return await shell.read(path);
-      return files.findLast(([saved]) => saved === absolutePath(HOME, path))?.[1];
-    },
+    read,
   };
 }

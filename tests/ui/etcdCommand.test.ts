@@ -102,6 +102,19 @@ test.each([
   ['nohup ./etcd >/dev/null &', undefined],
   ['./etcd > out &', undefined],
   ['./etcd &', undefined],
+  ['nohup etcd > "$LOGS/my etcd.log" 2>&1 &', '/var/log/my etcd.log'],
 ])('the log of %s goes to %s', (line, file) => {
-  expect(serverLogFileOf(line)).toBe(file);
+  expect(serverLogFileOf(line, { LOGS: '/var/log' })?.path).toBe(file);
+});
+
+test('the start-up log is redirected as the shell would', async () => {
+  const { app, enter } = openPage();
+  for (const [redirection, count] of [
+    ['> ~/a.log 2>&1', 1],
+    ['>> ~/a.log 2>&1', 2],
+    ['&> $HOME/a.log', 1],
+  ] as const) {
+    await enter(`nohup etcd ${redirection} &\ngrep -c "starting an etcd server" /root/a.log`);
+    expect(printed(app).split('\n').at(-1), redirection).toBe(String(count));
+  }
 });

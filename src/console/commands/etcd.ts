@@ -56,7 +56,7 @@ export function* etcd(typed: readonly string[], env: Readonly<Record<string, str
   if (!urls.ok) return yield* report(urls.error);
   const unused = ['name', ...(restored === undefined ? ['data-dir'] : [])].filter((flag) => serverFlag(args, flag) !== '');
   const hint = hintForIgnored([...unused.map((flag) => `--${flag}`), ...unreadServerVariables(env)]);
-  yield { type: 'startMember', urls: urls.value, restored, hint };
+  yield { type: 'startMember', urls: urls.value, restored, env, hint };
   return EXIT.success;
 }
 

@@ -1,4 +1,5 @@
 /** Recognizes the commands of an installation guide: downloading and unpacking an etcd release, and starting its server. */
+import { tokenize } from './tokenize.ts';
 
 export type ReleaseStep =
   | { readonly type: 'download'; readonly file: string }
@@ -22,15 +23,29 @@ export function releaseStepOf([name, ...args]: readonly string[]): ReleaseStep |
 
 const SERVER_COMMAND = /^[\s{(]*(?:(?:sudo|nohup|env|\w+=\S*)\s+)*(?:\S*\/)?etcd(?:[\s&]|$)/;
 
-/** The file that gets the server's log: nohup.out, or the target of a redirection. Undefined if it is none, or not a plain path. */
-export function serverLogFileOf(line: string): string | undefined {
+/** Each captures the operator and its word. */
+const STDOUT_REDIRECTION = /\s1?(>>?) *((?:"[^"]*"|'[^']*'|[^\s&)])+)/;
+const STDERR_REDIRECTION = /[2&](>>?) *((?:"[^"]*"|'[^']*'|[^\s&)])+)/;
+
+export interface ServerLogFile {
+  readonly path: string;
+  readonly isAppended: boolean;
+}
+
+/**
+ * The file that gets the server's log: nohup.out, or the target of a redirection. Undefined if it is none, or if its name needs
+ * more expansion than variables and `~`.
+ */
+export function serverLogFileOf(line: string, env: Readonly<Record<string, string>>): ServerLogFile | undefined {
   const command = line.split(/;|&&|(?<!\\)\n/).find((each) => SERVER_COMMAND.test(each)) ?? '';
   const isNohup = /\bnohup\s/.test(command);
-  const stdout = /\s1?>>? *([^\s&]+)/.exec(command)?.[1];
-  const stderr = /[2&]>>? *([^\s&]+)/.exec(command)?.[1];
   const followsStdout = isNohup || command.includes('2>&1');
-  const file = stderr ?? (followsStdout ? stdout : undefined) ?? (isNohup ? 'nohup.out' : undefined);
-  return file !== undefined && /^(?!\/dev\/)[\w./-]+$/.test(file) ? file : undefined;
+  const redirection = STDERR_REDIRECTION.exec(command) ?? (followsStdout ? STDOUT_REDIRECTION.exec(command) : null);
+  if (redirection === null) return isNohup ? { path: 'nohup.out', isAppended: true } : undefined;
+  const [, operator, word = ''] = redirection;
+  const expanded = tokenize(word.replace(/^~(?=\/)/, '$HOME'), (name) => env[name]);
+  const path = expanded.ok ? expanded.value.words[0] : undefined;
+  return path === undefined || path.startsWith('/dev/') ? undefined : { path, isAppended: operator === '>>' };
 }
 
 /** The arguments of `etcd`, with or without a path and `nohup`. Undefined for any other command. */

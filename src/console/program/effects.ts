@@ -152,6 +152,8 @@ export interface MemberStart {
   readonly urls: MemberUrls;
   /** The snapshot that was restored to its data directory, and the `--bump-revision` of that restore. */
   readonly restored: (OpenedSnapshot & Pick<RestoreFlags, 'bump'>) | undefined;
+  /** The shell's variables, which the name of the log file may use. */
+  readonly env: Readonly<Record<string, string>>;
   /** For the console of the new run. */
   readonly hint: Hint | undefined;
 }

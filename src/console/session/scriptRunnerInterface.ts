@@ -2,8 +2,10 @@
  * The interface to the shell that runs pipes, loops, substitutions and redirections. It is injected and lazy-loaded because it is
  * large. Each session has one, so files, functions and the working directory persist between lines.
  */
+
 import type { Bytes } from '../../base/index.ts';
 import type { CommandOptions } from '../commands/commandHelpers.ts';
+import type { ServerLogFile } from '../parse/etcdRelease.ts';
 import type { ConsoleTarget } from '../program/consoleTarget.ts';
 import type { ExitCode } from '../program/effects.ts';
 import type { ProgramIo, RunningProgram, SessionFileSystem } from '../program/programIo.ts';
@@ -34,7 +36,7 @@ export interface Scripts extends SessionFileSystem {
    * Saves a file whose data is still to come. Until then, lines that need the shell wait.
    * @param data must not reject
    */
-  saveLater(path: string, data: Promise<Bytes>): void;
+  saveLater(file: ServerLogFile, data: Promise<Bytes>): void;
   /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }

@@ -18,7 +18,12 @@ import { replaceRun } from '../../session/replaceRun.ts';
 const OPEN_AT = 1_500_000;
 
 /** The rest of a paste moves with its session, because it was meant for the new member. */
-export function startMember(app: AppServices, { urls, restored, hint }: MemberStart, consoles: Consoles, client: number): void {
+export function startMember(
+  app: AppServices,
+  { urls, restored, env, hint }: MemberStart,
+  consoles: Consoles,
+  client: number,
+): void {
   const { overlay, arrangement, runs } = app;
   const { bump = '0', revision = 0 } = restored ?? {};
   const options = readRestoreOptions(bump, bump !== '0', revision);
@@ -44,7 +49,7 @@ export function startMember(app: AppServices, { urls, restored, hint }: MemberSt
     active: client,
     open: arrangement.getState().isConsoleOpen,
   });
-  const logFile = serverLogFileOf(running?.line ?? '');
+  const logFile = serverLogFileOf(running?.line ?? '', env);
   if (logFile !== undefined) openScripts(run, client, undefined).saveLater(logFile, startupLog(run));
   const resume = (tab: ConsoleTab): ConsoleTab => {
     const session =
