@@ -212,6 +212,7 @@ export class Terminal {
       const isAsleep =
         (queue.length > 0 || continuesAfterSleep(running?.line ?? '')) &&
         waiting?.for === 'sleep' &&
+        waiting.isEndless !== true &&
         waiting.until - waiting.since > MIN_SLEEP;
       const duration = isAsleep ? waiting.until - startedAt + 1 : left;
       await this.advanceBy(duration, () => isDone() || this.#state().running?.waiting !== waiting);

@@ -311,14 +311,14 @@ class Runner implements RunningProgram {
   }
 
   /** Reports the most specific wait state for a `receive`. */
-  #whatFor({ input, until, secret }: Extract<Effect, { type: 'receive' }>, now: number): Waiting {
+  #whatFor({ input, until, secret, renewedLease }: Extract<Effect, { type: 'receive' }>, now: number): Waiting {
     const [first] = this.#calls.values();
     if (this.#streams.size === 0 && until === undefined) {
       if (input && first === undefined) return { for: 'input', since: now, secret: secret !== undefined };
       if (!input && first !== undefined) return first.waiting;
     }
     if (this.#streams.size === 0 && first === undefined && !input && until !== undefined)
-      return { for: 'sleep', since: now, until };
+      return { for: 'sleep', since: now, until, isEndless: renewedLease !== undefined };
     return { for: 'stream', since: now, input };
   }
 

@@ -19,7 +19,8 @@ export type Waiting =
       readonly until: number | undefined;
     }
   | { readonly for: 'stream'; readonly since: number; readonly input: boolean }
-  | { readonly for: 'sleep'; readonly since: number; readonly until: number }
+  /** `isEndless`: the program wakes only to renew a lease, and then sleeps again. */
+  | { readonly for: 'sleep'; readonly since: number; readonly until: number; readonly isEndless?: boolean }
   /** `secret`: the input is a password and must not be echoed. */
   | { readonly for: 'input'; readonly since: number; readonly secret: boolean };
 
