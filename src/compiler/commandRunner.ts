@@ -38,7 +38,7 @@ export const COMMAND_FUNCTIONS = {
 const USAGE_ERROR_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   ...(['meant', 'ttl', 'decimalId', 'noTimeLimit', 'endsByInterrupt', 'faultInstead', 'newerApi'] as const),
   ...(['unknownCommand', 'unknownFlag', 'dashValue', 'usage', 'memberId', 'dropped', 'oldApi', 'unset', 'noEndpoints'] as const),
-  'foreignComment',
+  ...(['foreignComment', 'leaseId'] as const),
   ...(['unclosedQuote', 'trailingBackslash', 'unsupportedShell', 'endless', 'nothingRan', 'placeholder', 'powerShell'] as const),
   ...(['notHere', 'without', 'noProgram', 'noFile', 'noInternet', 'noShell', 'noDns', 'noTls', 'notLoaded'] as const),
   ...(['txnCompare', 'txnTarget', 'txnEmptyLine', 'txnOperation', 'txnEnd'] as const),

@@ -88,6 +88,10 @@ function sentencesOf(messages: Messages, hint: Hint): RichText {
       return hints.usage(hint.command);
     case 'memberId':
       return hints.memberId(hint.typed);
+    case 'leaseId':
+      return hints.leaseId(hint.typed, `ID=$(etcdctl lease grant 60 | awk '{print $2}')`);
+    case 'notConnected':
+      return hints.unknownAddress(hint.endpoints.join(','), hint.members);
     case 'decimalId':
       return hints.decimalId(hint.hex);
     case 'noTimeLimit':

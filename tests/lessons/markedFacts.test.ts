@@ -1,6 +1,6 @@
 /** The members and entries that a stop's text marks are those of which its claim holds in the run. */
 import { expect, test } from 'vitest';
-import { readTextFile } from '../../src/cli/shared/parseArguments.ts';
+import { readTextFile } from '../../src/cli/shared/readInputFiles.ts';
 import { playScene } from '../../src/compiler/compile.ts';
 import { readSource } from '../../src/compiler/readLessonFile.ts';
 import { loadLesson } from '../../src/lessons/index.ts';

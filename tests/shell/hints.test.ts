@@ -336,3 +336,52 @@ test('a name, flag or ID from another tool gets the spelling that etcdctl takes'
     expect((await enter(command + hex)).out).toMatch(/OK|revoked/);
   }
 });
+
+test('a hint proposes only flags that the command has', async () => {
+  const enter = openPrompt();
+  expect((await enter('elect e a --ttl=30')).hint).toBe('elect --help lists its flags.');
+  expect((await enter('member list --recursive')).hint).toBe('member list --help lists its flags.');
+  expect((await enter('get a --recursive')).hint).toMatch(/Use: --prefix$/);
+  expect((await enter('get a -o json')).hint).toMatch(/Use: -w$/);
+});
+
+test('another word of lease grant is no lease ID', async () => {
+  const enter = openPrompt();
+  await enter("ID=$(etcdctl lease grant 60 | awk '{print $3}'); EMPTY=");
+  for (const line of ['put k v --lease=$ID', 'lease revoke $ID'])
+    expect((await enter(line)).hint, line).toMatch(/^“granted” is not a lease ID. The ID is the second word/);
+  expect((await enter('put k v --lease=$EMPTY')).hint).toMatch(/^The lease ID is empty/);
+  expect((await enter('put k v --lease=$UNSET')).hints).toMatchObject([{ code: 'unset' }]);
+});
+
+test('curl lists the endpoints if its address is no member’s', async () => {
+  const enter = openPrompt(3);
+  for (const address of ['192.168.1.10:2379', 'n7:2379', 'n1:2378'])
+    expect((await enter(`curl -s http://${address}/health`)).hint).toBe(
+      `No member listens on ${address}. The endpoints are n1:2379, n2:2379, n3:2379.`,
+    );
+  await enter('fault stop 1');
+  for (const address of ['n1:2379', 'localhost:2379']) expect((await enter(`curl ${address}/health`)).hints).toEqual([]);
+});
+
+test('a command that only renews its lease is interrupted after the timeout', async () => {
+  const enter = openPrompt();
+  for (const line of ['elect svc a', 'lock l', 'lease keep-alive $(etcdctl lease grant 10 | cut -d" " -f2)'])
+    expect((await enter(`${line}\nput a b`)).hints.at(-1), line).toMatchObject({ code: 'interrupted', seconds: 2 });
+  expect((await enter('lock m sleep 30\nput a b')).out).toBe('OK\n');
+});
+
+test('a syntax error of jq has its position in the typed filter', async () => {
+  const enter = openPrompt();
+  expect((await enter("echo {} | jq '.a | .b +* 3'")).err).toBe(
+    'jq: error: Unexpected token STAR at position 9\njq: 1 compile error\n',
+  );
+});
+
+test('cd - returns to the folder of an earlier line', async () => {
+  const enter = openPrompt();
+  await enter('cd /tmp');
+  await enter('cd /etc');
+  expect((await enter('cd -')).out).toBe('/tmp\n');
+  expect((await enter('echo $OLDPWD; pwd')).out).toBe('/etc\n/tmp\n');
+});

@@ -2,17 +2,12 @@
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { parseGoUint } from '../parse/goText.ts';
 import { type ExitCode, emitHint, type Steps } from '../program/effects.ts';
-import type { Hint } from '../program/hints.ts';
 import { EXIT, exitWithError } from './commandHelpers.ts';
 
-/** @param hint shown unless the ID is decimal, as `-w json` and `-w fields` print it */
-export function* exitWithoutId(
-  typed: Bytes,
-  text: Bytes,
-  hint: Hint = { code: 'memberId', typed: utf8Decode(typed) },
-): Steps<ExitCode> {
+/** @param code the hint, unless the ID is decimal, as `-w json` and `-w fields` print it */
+export function* exitWithoutId(typed: Bytes, text: Bytes, code: 'memberId' | 'leaseId' = 'memberId'): Steps<ExitCode> {
   const exit = yield* exitWithError(EXIT.badArgs, text);
   const decimal = parseGoUint(typed, 10);
-  yield* emitHint(decimal.ok ? { code: 'decimalId', hex: decimal.value.toString(16) } : hint);
+  yield* emitHint(decimal.ok ? { code: 'decimalId', hex: decimal.value.toString(16) } : { code, typed: utf8Decode(typed) });
   return exit;
 }

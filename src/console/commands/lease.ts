@@ -123,9 +123,7 @@ function* leaseArgument(context: CommandContext, usageMessage: Bytes): Steps<Res
   const lease = parseGoInt(typed, 16);
   if (lease.ok) return ok(toId64(BigInt.asUintN(64, lease.value)));
   const parseError = `strconv.ParseInt: parsing ${goQuote(typed)}: ${lease.error}`;
-  return fail(
-    yield* exitWithoutId(typed, `bad lease ID arg (${parseError}), expecting ID in Hex`, { code: 'usage', command: context.name }),
-  );
+  return fail(yield* exitWithoutId(typed, `bad lease ID arg (${parseError}), expecting ID in Hex`, 'leaseId'));
 }
 
 function describeTimeToLive({ id, ttl, grantedTtl, keys }: LeaseTimeToLiveResponse, withKeys: boolean): Bytes {

@@ -41,12 +41,7 @@ export function* putRequest(
   const lease = parseGoInt(leaseText, 16);
   if (!lease.ok) {
     const parseError = `strconv.ParseInt: parsing ${goQuote(leaseText)}: ${lease.error}`;
-    return fail(
-      yield* exitWithoutId(leaseText, `bad lease ID (${parseError}), expecting ID in Hex`, {
-        code: 'usage',
-        command: context.name,
-      }),
-    );
+    return fail(yield* exitWithoutId(leaseText, `bad lease ID (${parseError}), expecting ID in Hex`, 'leaseId'));
   }
   return ok({
     type: 'put',

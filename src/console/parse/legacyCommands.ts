@@ -1,5 +1,6 @@
 /** Maps etcdctl's v2 commands and flags, and those since removed from v3, to their current equivalents. */
 import { GLOBAL } from './commandTable.ts';
+import type { FlagSpec } from './flags.ts';
 import { patternIn } from './keyPatterns.ts';
 import { quoteWord } from './tokenize.ts';
 
@@ -107,10 +108,15 @@ const FLAGS: Readonly<Record<string, string>> = {
   '--forever': '',
 };
 
-/** Returns the current equivalent of a legacy flag, with the conventions of {@link replacementCommand}. */
-export function replacementFlag(typed: string): string | undefined {
-  const name = typed.replace(/=[\s\S]*$/, '');
-  return Object.hasOwn(FLAGS, name) ? FLAGS[name] : undefined;
+/**
+ * Returns the current equivalent of a legacy flag, with the conventions of {@link replacementCommand}. An equivalent flag is
+ * returned only if it is among the command's `flags`.
+ */
+export function replacementFlag(typed: string, flags: readonly FlagSpec[]): string | undefined {
+  const legacy = typed.replace(/=[\s\S]*$/, '');
+  const today = Object.hasOwn(FLAGS, legacy) ? FLAGS[legacy] : undefined;
+  if (!today?.startsWith('-')) return today;
+  return flags.some(({ name, shorthand }) => today === `--${name}` || today === `-${shorthand}`) ? today : undefined;
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Hint } from '../program/hints.ts';
 import { COMMAND_NAMES, type CommandSpec } from './commandTable.ts';
 import { maskQuoted } from './detectExpansions.ts';
 import { nearest } from './findCommand.ts';
-import type { ParsedFlags } from './flags.ts';
+import type { FlagSpec, ParsedFlags } from './flags.ts';
 import { quoteFlag, replacementCommand, replacementFlag } from './legacyCommands.ts';
 import { asLiteral } from './placeholders.ts';
 
@@ -103,13 +103,18 @@ export function suggestName(typed: string, names: readonly string[]): string | u
 /**
  * A long flag with one dash, `--version`, `del --recursive`, `lock --timeout`, `lease grant --ttl` or `put --ttl`.
  *
- * @param flags the names of the command's flags
+ * @param flags the command's flags
  */
-export function hintForFlag(command: string, words: readonly string[], typed: string, flags: readonly string[]): Hint | undefined {
+export function hintForFlag(
+  command: string,
+  words: readonly string[],
+  typed: string,
+  flags: readonly FlagSpec[],
+): Hint | undefined {
   if (command === '' && /^--?v(?:ersion)?$/i.test(typed)) return { code: 'meant', line: 'etcdctl version' };
-  if (command === 'del' && replacementFlag(typed) === '--prefix')
+  if (command === 'del' && replacementFlag(typed, flags) === '--prefix')
     return { code: 'oldApi', typed, today: replacementCommand(['rm', ...words.slice(1)]) };
-  const isLong = (word: string) => flags.includes(/^-([^-=][^=]+)/.exec(word)?.[1] ?? '');
+  const isLong = (word: string) => flags.some(({ name }) => name === /^-([^-=][^=]+)/.exec(word)?.[1]);
   if (isLong(typed)) return { code: 'meant', line: lineOf(words.map((word) => (isLong(word) ? `-${word}` : word))) };
   const flag = typed.replace(/=.*/s, '');
   const at = words.findIndex((word) => word === flag || word.startsWith(`${flag}=`));

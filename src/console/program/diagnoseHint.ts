@@ -78,6 +78,8 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
     }
     case 'notHere':
       return { ...hint, addresses, member: addresses.includes(endpointOf(memberName(hint.member))) ? hint.member : undefined };
+    case 'notConnected':
+      return tried.length === 0 ? { ...hint, members: addresses } : hint;
     case 'noFile':
       return { ...hint, addresses };
     case 'faultInstead': {

@@ -50,6 +50,8 @@ export type Hint =
   | { readonly code: 'usage'; readonly command: string }
   /** A member name was given where a member ID is required. */
   | { readonly code: 'memberId'; readonly typed: string }
+  /** Something else was given where a lease ID is required, such as another word of the output of `lease grant`. */
+  | { readonly code: 'leaseId'; readonly typed: string }
   /** A lease or member ID was given in decimal. */
   | { readonly code: 'decimalId'; readonly hex: string }
   /** A time limit for a command that has none. `line` runs the command under timeout(1). */
@@ -124,6 +126,8 @@ export type Hint =
   | { readonly code: 'noFile'; readonly shownBy: HostFeature; readonly addresses?: readonly string[] }
   /** A host name that would need DNS to resolve. */
   | { readonly code: 'noInternet'; readonly host: string }
+  /** curl could not connect. The hint is shown only if the address is no member's, in which case `members` lists theirs. */
+  | { readonly code: 'notConnected'; readonly endpoints: readonly string[]; readonly members: readonly string[] }
   /** A command or flag that etcdctl no longer has. `today` is its current equivalent, if any. */
   | { readonly code: 'oldApi'; readonly typed: string; readonly today: string | undefined }
   /** A command, flag or variable that etcd 3.7 added. */

@@ -193,12 +193,13 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   else if (firstArgument !== undefined && spec.children.length > 0)
     subcommandHint = hintForSubcommand(spec, args, utf8Decode(firstArgument));
   if (!flags.ok) {
-    const names = visibleFlags(path).map((flag) => flag.name);
     return yield* reportFlagError(
       path,
       flags.error,
       help,
-      hintForNewer(name, flags.error.unknown) ?? subcommandHint ?? hintForFlag(name, args, flags.error.unknown ?? '', names),
+      hintForNewer(name, flags.error.unknown) ??
+        subcommandHint ??
+        hintForFlag(name, args, flags.error.unknown ?? '', visibleFlags(path)),
     );
   }
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
@@ -314,7 +315,7 @@ function* reportFlagError(
   yield* print(utf8Encode(renderHelp(path, words)));
   yield* printError('\n');
   const typed = error.unknown;
-  const replacement = typed === undefined ? undefined : replacementFlag(typed);
+  const replacement = typed === undefined ? undefined : replacementFlag(typed, visibleFlags(path));
   if (specific !== undefined) yield* emitHint(specific);
   else if (typed === undefined) yield* emitHint({ code: 'usage', command });
   else if (replacement !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), replacement));

@@ -15,6 +15,7 @@ const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'meant',
   'missingValue',
   'usage',
+  'leaseId',
   'unclosedQuote',
   'notHere',
   'oldApi',

@@ -167,6 +167,7 @@ export function wantsSecret(state: SessionState): boolean {
 /** Whether this hint has nothing to say, or is shown only once, per session or per command, and is already in the scrollback. */
 export function isOmittedHint({ lines, nextCommand }: SessionState, hint: Hint): boolean {
   if (isNeedless(hint)) return true;
+  if (hint.code === 'notConnected') return hint.members.length === 0;
   const scope = repetitionScopeOf(hint);
   const isSame = (line: SessionLine) => line.kind === 'hint' && JSON.stringify(line.hint) === JSON.stringify(hint);
   return scope !== undefined && lines.some((line) => (scope === 'session' || line.command === nextCommand - 1) && isSame(line));

@@ -34,6 +34,7 @@ function suggestsMissingArgument(hint: Hint): boolean {
   switch (hint.code) {
     case 'noEndpoints':
     case 'usage':
+    case 'leaseId':
       return true;
     case 'unknownCommand':
       return hint.suggestions.length === 0;

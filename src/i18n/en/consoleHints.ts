@@ -39,6 +39,8 @@ export const consoleHints = {
   usage: (command: string) => rich`${propose(`${command} --help`)} shows its usage.`,
   memberId: (typed: string) =>
     rich`etcdctl expects a member ID here. Press Tab after ${typed} to replace it with the ID, or run ${propose('member list')}.`,
+  leaseId: (typed: string, line: string) =>
+    rich`${typed === '' ? 'The lease ID is empty' : `“${typed}” is not a lease ID`}. The ID is the second word that lease grant prints: ${propose(line)}`,
   decimalId: (hex: string) => `This ID looks decimal, as in JSON output. etcdctl takes it in hexadecimal: ${hex}`,
   noTimeLimit: (command: string, line: string) =>
     rich`${command} has no time limit of its own. To end it after a set time, use: ${propose(line)}`,

@@ -38,6 +38,8 @@ export const consoleHints: typeof english = {
   dashValue: (typed) => `以短横线开头的参数会被解析为选项，请在前面加 --：-- ${typed}`,
   usage: (command) => rich`用 ${propose(`${command} --help`)} 查看用法。`,
   memberId: (typed) => rich`这里需要成员 ID。在 ${typed} 后按 Tab 可替换为 ID，也可用 ${propose('member list')} 查看。`,
+  leaseId: (typed, line) =>
+    rich`${typed === '' ? '租约 ID 为空' : `“${typed}”不是租约 ID`}。ID 是 lease grant 输出的第二个词：${propose(line)}`,
   decimalId: (hex) => `这个 ID 像是十进制的（JSON 输出用十进制），etcdctl 需要十六进制：${hex}`,
   noTimeLimit: (command, line) => rich`${command} 本身不会超时。要限定运行时间，请用：${propose(line)}`,
   endsByInterrupt: {

@@ -36,6 +36,7 @@ export function* exchange(
   const refused = (at: number): CurlError => ({
     code: 7,
     text: `Failed to connect to ${host} port ${port} after ${Math.round((at - startedAt) / 1000)} ms: Couldn't connect to server`,
+    hint: { code: 'notConnected', endpoints: [endpoint], members: [] },
   });
   const showsHead = options.showsHead || options.isHead;
   // Probe the member first: the Date header needs its clock, and a TLS handshake can fail only if it is reachable.

@@ -50,6 +50,7 @@ const SYNTAX_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'dashValue',
   'usage',
   'memberId',
+  'leaseId',
   'meant',
   'decimalId',
   'noTimeLimit',

@@ -1,7 +1,7 @@
 /** Compares the page's state at a lesson's stop with the state that the compiler checked there. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
-import { readTextFile } from '../../../../src/cli/shared/parseArguments.ts';
+import { readTextFile } from '../../../../src/cli/shared/readInputFiles.ts';
 import { playScene } from '../../../../src/compiler/compile.ts';
 import { readSource } from '../../../../src/compiler/readLessonFile.ts';
 import type { Lesson } from '../../../../src/lessons/index.ts';
