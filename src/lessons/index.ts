@@ -2,13 +2,14 @@
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import catalogJson from './compiled/heads.json';
-import { PATHS, type PathId } from './course.ts';
+import { INTRO_ID, PATHS, type PathId } from './course.ts';
 import type { BilingualText, Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind, kindOf } from './challenges/actionKinds.ts';
 export { challengeOf, playingChallenge, runWithChallenge } from './challenges/challenge.ts';
 export { isLittleLeft, timeMatters } from './challenges/clock.ts';
 export { commandBlocksOf } from './challenges/commandBlocks.ts';
+export { deadEndOf } from './challenges/deadEnds.ts';
 export { Judge } from './challenges/judge.ts';
 export { judgeChallenge } from './challenges/judgeChallenge.ts';
 export { type ChallengeVerdict, isPassed, type Outcome } from './challenges/verdict.ts';
@@ -36,6 +37,9 @@ export const CATALOG: Catalog = catalogJson;
 
 /** The introduction is the first lesson, and the others are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
+
+/** Every lesson but the introduction ends with a challenge. */
+export const LESSONS_WITH_CHALLENGE: readonly LessonSummary[] = LESSONS.filter(({ id }) => id !== INTRO_ID);
 
 /** @param path undefined: the whole course */
 export function lessonsOf(path: PathId | undefined): readonly LessonSummary[] {

@@ -2,12 +2,13 @@
  * Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages.
  */
 import type { Messages } from '../../../i18n/index.ts';
-import { DRILLS, INTRO_ID, LESSONS, lessonsOf, SCENES } from '../../../lessons/index.ts';
+import { DRILLS, INTRO_ID, LESSONS, LESSONS_WITH_CHALLENGE, lessonsOf, SCENES } from '../../../lessons/index.ts';
+import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { focusConsole } from '../../core/actions/focusConsole.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { playAgain, stepBack, stepForward, togglePlayback } from '../../core/keyboard/shortcutTable.ts';
-import { EXHIBITS, HELP_SECTIONS } from '../../core/stores/overlay.ts';
+import { type ContentLink, EXHIBITS, HELP_SECTIONS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS, STORE_DETAILS, VIEW_KEYS, VIEWS } from '../../core/views/viewIds.ts';
 import { viewNamesOf } from '../../core/views/viewNames.ts';
 import { actionsOf, myLessons, titleOf } from '../../learn/editor/myLessons.ts';
@@ -102,7 +103,7 @@ const views: CommandGroup = ({ app, messages }) => [
   })),
 ];
 
-async function open(app: AppServices, kind: 'scene' | 'drill', id: string): Promise<void> {
+async function open(app: AppServices, kind: ContentLink['kind'], id: string): Promise<void> {
   const signal = beginOpenRequest(app);
   await (await import('../../learn/openContent.ts')).openContent(app, { kind, id }, signal);
 }
@@ -163,6 +164,19 @@ const mine: CommandGroup = ({ app, language, messages }) =>
 const drills: CommandGroup = ({ app, language }) =>
   DRILLS.map(({ id, title }) => ({ id, text: title[language], run: () => open(app, 'drill', id) }));
 
+async function openLessonChallenge(app: AppServices, id: string): Promise<void> {
+  const signal = beginOpenRequest(app);
+  await (await import('../../learn/challenge/openChallenge.ts')).openBuiltInChallenge(app, { kind: 'lesson', id }, signal);
+}
+
+const challenges: CommandGroup = ({ app, language }) =>
+  LESSONS_WITH_CHALLENGE.map(({ id, title }) => ({ id, text: title[language], run: () => openLessonChallenge(app, id) }));
+
+const labRuns: CommandGroup = ({ app, messages }) => [
+  { id: 'mystery', text: messages.mystery.title, run: () => open(app, 'lab', 'mystery') },
+  ...UNSAFE_SWITCHES.map((id) => ({ id, text: messages.lab.switches[id].title, note: id, run: () => open(app, 'lab', id) })),
+];
+
 const tutorial: CommandGroup = ({ app, language }) =>
   ROWS.map((row, i) => ({
     id: String(row.ids[0]),
@@ -215,6 +229,8 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     glossary: [groups.glossary, revealingNothing(glossary)],
     links: [groups.links, linkCommands],
     tutorial: [groups.tutorial, revealingNothing(tutorial)],
+    challenges: [messages.catalog.challenges.label, revealingNothing(challenges)],
+    labRuns: [messages.catalog.labRuns.label, revealingNothing(labRuns)],
   };
 }
 

@@ -1,5 +1,5 @@
 /** Builds the three groups of Learn's Practice page, which list all content except the lessons and the article. */
-import { INTRO_ID, LESSONS, SCENES, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
+import { LESSONS_WITH_CHALLENGE, SCENES, TOPIC_IDS, type TopicId } from '../../../lessons/index.ts';
 import { EXERCISE_KINDS, type ExerciseKind } from '../../../practice/index.ts';
 import { listSwitches } from '../../components/unsafe/switchTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
@@ -77,9 +77,8 @@ function exerciseRows({ app, messages: { catalog, practice } }: CatalogContext):
   ];
 }
 
-/** Every lesson but the introduction ends with a challenge. */
 function challengeRows({ app, messages, language, progress }: CatalogContext): readonly CatalogRow[] {
-  return LESSONS.filter(({ id }) => id !== INTRO_ID).map(({ id, title }) => ({
+  return LESSONS_WITH_CHALLENGE.map(({ id, title }) => ({
     id: `challenge-${id}`,
     title: title[language],
     details: [progress[id]?.isMet === true && messages.catalog.isDone],

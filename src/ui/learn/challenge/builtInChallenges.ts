@@ -2,7 +2,7 @@
  * Recognizes a built-in drill or a lesson's challenge. A run does not store which one it came from, so it is recognized by its
  * story, or its rules and scenario. That also works after a reload, and for a recent or saved run.
  */
-import { type BilingualText, DRILLS, INTRO_ID, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
+import { type BilingualText, DRILLS, LESSONS_WITH_CHALLENGE, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { matchesChallenge } from '../../session/challengeOfRun.ts';
 
@@ -16,7 +16,7 @@ export interface ChallengeEntry {
 /** Each kind is in the order of Learn's Practice page. */
 export const BUILT_IN_CHALLENGES: readonly ChallengeEntry[] = [
   ...DRILLS.map(({ id, title }) => ({ kind: 'drill' as const, id, title })),
-  ...LESSONS.filter(({ id }) => id !== INTRO_ID).map(({ id, title }) => ({ kind: 'lesson' as const, id, title })),
+  ...LESSONS_WITH_CHALLENGE.map(({ id, title }) => ({ kind: 'lesson' as const, id, title })),
 ];
 
 /** The challenges that the run's title names. The user may have changed it. */
