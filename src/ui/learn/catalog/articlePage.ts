@@ -8,8 +8,9 @@ import type { CatalogContext, CatalogPage } from './catalogPages.ts';
 
 export function articlePage({ app, messages, language }: CatalogContext, search: string): CatalogPage {
   const texts = messages.catalog.article;
-  const { visited, last } = readProgress();
-  const next = ROWS[last === undefined ? 0 : numberOf(last) % ROWS.length];
+  const { visited, last, isLastUnfinished } = readProgress();
+  const following = ROWS[last === undefined ? 0 : numberOf(last) % ROWS.length];
+  const next = (isLastUnfinished && last) || following;
   const sections = SECTIONS.map(({ title, rows }) => ({
     title: localize(language, title),
     rows: rows

@@ -29,6 +29,7 @@ import { openingTimeOf } from './preparedRun.ts';
 import { isSettled, progressOf } from './rowCommands.ts';
 import type { TutorialRow } from './rows/row.ts';
 import { ROWS, rowWithId, SECTIONS } from './rows/table.ts';
+import { saveFinish } from './storedProgress.ts';
 import { useFastForward } from './useFastForward.ts';
 
 function useRow(): TutorialRow | undefined {
@@ -168,7 +169,8 @@ interface PrimaryButtonProps {
  * Does what the row needs next. It waits for a running command and its effects, so that quick clicks neither reorder commands nor
  * skip a result.
  */
-function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps) {
+function PrimaryButton({ row, doneLabel, onDone }: PrimaryButtonProps) {
+  const { opens } = row;
   const messages = useMessages().tutorial;
   const app = useApp();
   const { arrangement, overlay, pageState, runs } = app;
@@ -190,6 +192,9 @@ function PrimaryButton({ row: { opens }, doneLabel, onDone }: PrimaryButtonProps
     return hasResult ? 'done' : 'wait';
   }
   const needed = neededAction();
+  useEffect(() => {
+    if (needed === 'done') saveFinish(row);
+  }, [needed, row]);
   const fastForward = useFastForward(needed === 'wait');
   const fastForwardAction = needed === 'wait' ? 'skip' : 'wait';
   const action = fastForward === undefined ? needed : fastForwardAction;

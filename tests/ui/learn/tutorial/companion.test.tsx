@@ -2,8 +2,11 @@
 /** The companion's headline and its wait for a result. */
 import { act, type ComponentType } from 'react';
 import { expect, test, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { AppProvider, type AppServices } from '../../../../src/ui/core/appContext.tsx';
-import { CompanionText } from '../../../../src/ui/learn/tutorial/Companion.tsx';
+import { articlePage } from '../../../../src/ui/learn/catalog/articlePage.ts';
+import { CompanionNavigation, CompanionText } from '../../../../src/ui/learn/tutorial/Companion.tsx';
+import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { useFastForward } from '../../../../src/ui/learn/tutorial/useFastForward.ts';
 import { useExplanation } from '../../../../src/ui/regions/headline/useExplanation.ts';
 import { useStatus } from '../../../../src/ui/regions/headline/useStatus.ts';
@@ -97,4 +100,21 @@ test('a row whose task is done in a dialog has no headline', async () => {
     unmount();
   }
   expect(hasHeadline).toEqual([false, false, true]);
+});
+
+test('Continue returns to a topic until it is finished', async () => {
+  const app = createInlineApp(false);
+  const position = ROWS.findIndex(({ ids }) => ids.includes(44));
+  async function nextAfterLook(): Promise<string | undefined> {
+    await pass(app, 0.3);
+    app.runs.getState().run.play();
+    mount(app, CompanionNavigation).unmount();
+    return articlePage({ app, messages: ENGLISH, language: 'en', progress: {} }, '').next?.title;
+  }
+  await openRowWithId(app, 44);
+  for (const line of ROWS[position]?.opens.commands ?? []) {
+    expect(await nextAfterLook()).toBe(`Continue at topic ${position + 1}`);
+    consolesOf(app).getState().submit(1, line);
+  }
+  expect(await nextAfterLook()).toBe(`Continue at topic ${position + 2}`);
 });

@@ -44,9 +44,13 @@ test.each([
 
 test('stored visits keep their meaning after rows were merged', () => {
   stubWebStorage('localStorage');
-  expect(readProgress()).toEqual({ visited: [], last: undefined });
+  expect(readProgress()).toEqual({ visited: [], last: undefined, isLastUnfinished: false });
   localStorage.setItem('etcdscope.tutorial', JSON.stringify({ visited: [19, 51, 52, 99], last: 52 }));
   expect(readProgress()).toMatchObject({ visited: [{ ids: [19] }, { ids: [50, 51, 52] }], last: { ids: [50, 51, 52] } });
   saveVisit(rowWithId(34) ?? expect.unreachable());
-  expect(JSON.parse(localStorage.getItem('etcdscope.tutorial') ?? '')).toEqual({ visited: [19, 33, 34, 51, 52, 99], last: 33 });
+  expect(JSON.parse(localStorage.getItem('etcdscope.tutorial') ?? '')).toEqual({
+    visited: [19, 33, 34, 51, 52, 99],
+    last: 33,
+    isLastUnfinished: true,
+  });
 });
