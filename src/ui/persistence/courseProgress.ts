@@ -13,6 +13,8 @@ const parseProgress = objectOf({
   /** The version of the lesson that `step` and `chosen` refer to. */
   version: optional(parseLessonVersion),
   isDone: boolean,
+  /** The user had completed the lesson before they reached `step`, which is not its end. */
+  isRetaken: optional(boolean),
   /** Its challenge was met. */
   isMet: boolean,
 });
@@ -24,7 +26,7 @@ export type LessonProgress = ReturnType<typeof parseProgress>;
 export type ProgressByLesson = Readonly<Record<string, LessonProgress>>;
 
 export function isInProgress(progress: LessonProgress | undefined): boolean {
-  return progress !== undefined && !progress.isDone && progress.step > 0;
+  return progress !== undefined && (!progress.isDone || progress.isRetaken === true) && progress.step > 0;
 }
 
 export function readProgress(): ProgressByLesson {
@@ -34,7 +36,8 @@ export function readProgress(): ProgressByLesson {
 /** A new `step` replaces the whole position. `isDone` and `isMet` never go back to false. */
 export function saveProgress(id: string, now: Partial<LessonProgress>): void {
   const before = record.read(id);
-  const position = now.step === undefined ? before : now;
+  const isRetaken = before?.isDone === true && now.isDone === false;
+  const position = now.step === undefined ? before : { ...now, ...(isRetaken && { isRetaken }) };
   const next: LessonProgress = {
     step: 0,
     ...position,

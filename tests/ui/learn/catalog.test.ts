@@ -9,6 +9,9 @@ import { EXHIBITS } from '../../../src/ui/core/stores/overlay.ts';
 import { lessonsPage } from '../../../src/ui/learn/catalog/catalogPages.ts';
 import { nextLesson } from '../../../src/ui/learn/catalog/nextLesson.ts';
 import { practiceGroups } from '../../../src/ui/learn/catalog/practiceGroups.ts';
+import { versionOf } from '../../../src/ui/learn/lessons/player/lessonVersion.ts';
+import { storedPlace } from '../../../src/ui/learn/lessons/player/storedPosition.ts';
+import { readProgress, saveProgress } from '../../../src/ui/persistence/courseProgress.ts';
 import { createInlineApp } from './tutorial/inlineApp.ts';
 
 const idsOf = (items: readonly (string | { readonly id: string })[] = []) =>
@@ -58,4 +61,19 @@ test('a path continues from the lesson that the user was in last', () => {
   expect(nextLesson(lessons, { L07: { ...done, reachedAt: 20 }, L22: { ...started, reachedAt: 10 } })?.id).toBe('L13');
   expect(nextLesson(lessons, { L07: { ...started, reachedAt: 20 }, L22: { ...done, reachedAt: 10 } })?.id).toBe('L07');
   expect(nextLesson(lessons, Object.fromEntries(lessons.map(({ id }) => [id, done])))).toBeUndefined();
+});
+
+test('a completed lesson that is taken again continues where it was left, and stays completed', async () => {
+  localStorage.clear();
+  const lesson = await loadLesson('L02');
+  function leaveAt(step: number, isDone: boolean): readonly unknown[] {
+    saveProgress('L02', { step, isDone, version: versionOf(lesson) });
+    saveProgress('L02', { isMet: true });
+    const progress = readProgress();
+    return [storedPlace(lesson, undefined).step, nextLesson(lessonsOf('operators'), progress)?.id, progress.L02?.isDone];
+  }
+  expect(leaveAt(12, true)).toEqual([0, 'L07', true]);
+  expect(leaveAt(3, false)).toEqual([3, 'L02', true]);
+  expect(leaveAt(12, true)).toEqual([0, 'L07', true]);
+  localStorage.clear();
 });

@@ -8,6 +8,7 @@ export function nextLesson(lessons: readonly LessonSummary[], progress: Progress
   const recencyOf = ({ id }: LessonSummary): number => progress[id]?.reachedAt ?? Number(isInProgress(progress[id]));
   const begun = lessons.filter(({ id }) => progress[id]?.isDone || isInProgress(progress[id]));
   const latest = begun.toSorted((a, b) => recencyOf(a) - recencyOf(b)).at(-1);
+  if (latest !== undefined && isInProgress(progress[latest.id])) return latest;
   const onwards = latest === undefined ? [] : lessons.slice(lessons.indexOf(latest));
   return [...onwards, ...lessons].find(({ id }) => progress[id]?.isDone !== true);
 }

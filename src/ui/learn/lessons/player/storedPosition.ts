@@ -32,7 +32,8 @@ export function saveLessonProgress({ lesson, assigned, steps, at, chosen }: Less
 }
 
 /**
- * Where the user left off, with their answers; the start if the lesson is new or finished. Homework has its own record of answers.
+ * Where the user left off, with their answers; the start if they have not begun, or left at the end.
+ * Homework has its own record of answers.
  */
 export function storedPlace(lesson: PlayedLesson, assigned: AssignedLesson | undefined): Pick<LessonPlace, 'step' | 'chosen'> {
   if (assigned !== undefined) return { step: assigned.storedStep(), chosen: [] };
