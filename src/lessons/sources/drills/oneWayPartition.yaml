@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Get all three members to serve requests again, with all the data. Then write `/status`."
-    zh: "让 3 个节点都能重新处理请求且数据完整，然后写入 `/status`。"
+    en: "Get all three members to serve requests again, with all the data. Then put a test key, such as `/status`."
+    zh: "让 3 个节点都能重新处理请求且数据完整，然后写入一个测试 key（如 `/status`）。"
   why:
     en: "Replication needs only the links between the leader and each follower, and those of n2 work. The faulty link still needs a repair, because n1 may be elected again."
     zh: "日志复制只用到 Leader 与各 Follower 之间的链路，而 n2 的链路都是好的。故障链路仍然要修，因为 n1 可能再次当选。"

@@ -7,8 +7,8 @@ story:
 scenario: {members: 5, boot: etcd, electionTimeouts: {1: [16], 2: [18], 3: [10], 4: [14], 5: [15]}}
 challenge:
   text:
-    en: "Get to at least three voters without losing a key under `/orders/`. Then write `/status`."
-    zh: "恢复到至少 3 个投票节点，`/orders/` 下的 key 一个都不能丢。然后写入 `/status`。"
+    en: "Get to at least three voters without losing a key under `/orders/`. Then put a test key, such as `/status`."
+    zh: "恢复到至少 3 个投票节点，`/orders/` 下的 key 一个都不能丢。然后写入一个测试 key（如 `/status`）。"
   why:
     en: "Without a quorum, not even `member remove` can commit. A restore or `--force-new-cluster` keeps only one member’s data, so choose the most up-to-date one. Writes that only the lost members had would be gone."
     zh: "没有多数派时，连 `member remove` 也无法提交。快照恢复和 `--force-new-cluster` 都只保留一个节点的数据，所以要选日志最新的那个；只存在于已损毁节点上的写入则无法找回。"

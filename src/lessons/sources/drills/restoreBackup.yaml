@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Bring the configuration back on all three members, so that the services notice. Then write `/status`."
-    zh: "在 3 个节点上找回配置，并让各服务能察觉到这次恢复。然后写入 `/status`。"
+    en: "Bring the configuration back on all three members, so that the services notice. Then put a test key, such as `/status`."
+    zh: "在 3 个节点上找回配置，并让各服务能察觉到这次恢复。然后写入一个测试 key（如 `/status`）。"
   why:
     en: "A restore loses every write since the backup. With the revision bumped and marked as compacted, old watches fail and their clients read everything again."
     zh: "恢复会丢掉备份之后的所有写入。调高 revision 并标记为已压缩后，旧的 watch 会报错，客户端因此重新全量读取。"

@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Get back to three voters on sound hardware, with all the data. Then write `/status` in under 100 ms."
-    zh: "让 3 个投票节点都运行在正常的硬件上且数据完整，然后在 100 ms 内写入 `/status`。"
+    en: "Get back to three voters on sound hardware, with all the data. Then put a test key, such as `/status`, in under 100 ms."
+    zh: "让 3 个投票节点都运行在正常的硬件上且数据完整，然后在 100 ms 内写入一个测试 key（如 `/status`）。"
   why:
     en: "Every write waited for the leader’s fsync. Moving leadership helps at once; replacing the member keeps the slow disk out of every later quorum."
     zh: "每次写入都要等 Leader 的 fsync。转移 Leader 能立即缓解；替换掉该节点，慢盘才不会再拖累多数派。"

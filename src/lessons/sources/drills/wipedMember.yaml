@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Get back to three healthy voters, each with all the data. Then write `/status`."
-    zh: "恢复到 3 个健康的投票节点，且每个节点都有完整数据。然后写入 `/status`。"
+    en: "Get back to three healthy voters, each with all the data. Then put a test key, such as `/status`."
+    zh: "恢复到 3 个健康的投票节点，且每个节点都有完整数据。然后写入一个测试 key（如 `/status`）。"
   why:
     en: "A member that has lost its disk has forgotten its votes and the entries that it acknowledged. It can only come back safely with a new ID."
     zh: "数据丢失的节点不记得自己投过的票和确认过的日志，只有换一个新 ID 加入才安全。"

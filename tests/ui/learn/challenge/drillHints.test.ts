@@ -34,6 +34,12 @@ describe.each(DRILLS)('the hints of $id', async ({ id }) => {
     expect(challenge.manual).toBe(true);
   });
 
+  it('follow a task that requires no particular test key, because the goal takes any', () => {
+    expect(challenge.goal).not.toContain('/status');
+    expect(challenge.text.en.replace('such as `/status`', '')).not.toContain('/status');
+    expect(challenge.text.zh.replace('如 `/status`', '')).not.toContain('/status');
+  });
+
   it('say that moving a data directory wipes the member before they propose it', () => {
     for (const { en, zh } of challenge.hints.filter((hint) => /\bmv /.test(hint.en))) {
       expect(en).toMatch(/wipes its member for good.*\bmv /);
