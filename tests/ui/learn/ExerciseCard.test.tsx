@@ -129,3 +129,10 @@ test('the explanation does not say that a candidate with too few votes becomes l
   const text = render(ENGLISH, exercise, exercise.answer).replace(/<[^>]*>/g, '');
   expect(text).toContain('Deciding rule: Become leader only with a majority.');
 });
+
+test('the commit rule decides a commit exercise, also if commitIndex stays', () => {
+  const exercise = generateExercise('commit', 16);
+  expect(exercise.answer, 'commitIndex stays').toBe(0);
+  for (const choice of [0, 1])
+    expect(render(ENGLISH, exercise, choice)).toContain('data-rule="leaderCommit" data-outcome="decided"');
+});

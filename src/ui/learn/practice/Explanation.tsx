@@ -2,12 +2,14 @@
 import { indexesOf } from '../../../assignments/index.ts';
 import { namesOf } from '../../../i18n/index.ts';
 import type { Choice, FigureExercise, RaftExercise } from '../../../practice/index.ts';
+import type { Decision, RuleUse } from '../../../view/index.ts';
 import { SingleVerdict } from '../../features/logEditor/Verdicts.tsx';
 import { DecisionSteps } from '../../regions/panels/rules/RuleList.tsx';
 
 export function Explanation({ exercise, choice }: { readonly exercise: RaftExercise | FigureExercise; readonly choice: Choice }) {
   // Figure 2 has no rule for a reply of an older term.
-  if ('decision' in exercise) return exercise.decision.uses.length > 0 && <DecisionSteps decision={exercise.decision} />;
+  if ('decision' in exercise)
+    return exercise.decision.uses.length > 0 && <DecisionSteps decision={withCommitRuleDeciding(exercise.decision)} />;
   const { kind, question: figure, verdict, answer } = exercise;
   const misjudged =
     kind === 'electable' ? exercise.options.filter((_, i) => indexesOf(choice).includes(i) !== indexesOf(answer).includes(i)) : [];
@@ -18,4 +20,10 @@ export function Explanation({ exercise, choice }: { readonly exercise: RaftExerc
       expanded={misjudged.map(({ member }) => member)}
     />
   );
+}
+
+/** The leader's commit rule also decides that commitIndex stays. A tick would say that its condition holds. */
+function withCommitRuleDeciding(decision: Decision): Decision {
+  const uses = decision.uses.map((use): RuleUse => (use.rule === 'leaderCommit' ? { ...use, outcome: 'decided' } : use));
+  return { ...decision, uses };
 }
