@@ -7,7 +7,14 @@ export const challenge = {
   rulesWithClock: (time: string) => `Rules · ${time} left`,
   clockRule: (limit: string) =>
     `The limit is ${limit} in virtual time, which starts with your first action, and stands still while you pause. To start it without an action, press Pause, then Play.`,
-  states: { waiting: 'Waiting for you', open: 'In progress', passed: 'Solved', failed: 'Not solved' },
+  states: {
+    waiting: 'Waiting for you',
+    open: 'In progress',
+    deadEnd: 'No longer solvable',
+    passed: 'Solved',
+    failed: 'Not solved',
+  },
+  deadEnd: 'The goal can no longer be reached in this attempt.',
   earlier: (feedback: string) => `*About an earlier step:* “${feedback}”`,
   allowed: (kinds: readonly string[]) => `Allowed: ${['reads', ...kinds].join(', ')}`,
   forbidden: (kinds: readonly string[]) => `Not allowed: ${kinds.join(', ')}`,
@@ -60,6 +67,7 @@ export const challenge = {
     guide: 'Guide:',
   },
   solution: 'Solution',
+  inThisConsole: 'In this console',
   solutionIntro: 'This is one way, from the start of the challenge. If you have already acted, start over first.',
   next: { lesson: 'Next challenge', drill: 'Next drill' },
   startOver: 'Start over',

@@ -29,6 +29,7 @@ import { NextChallengeButton } from './NextChallengeButton.tsx';
 import { RunbookButton } from './RunbookButton.tsx';
 import { SolutionButton } from './SolutionButton.tsx';
 import { useBuiltInChallenge } from './useBuiltInChallenge.ts';
+import { useIsDeadEnd } from './useIsDeadEnd.ts';
 
 /** How a layout folds the card. Folded, it is brief, and a verdict takes the place of the task. */
 export interface TaskFold {
@@ -192,7 +193,7 @@ function Buttons({ challenge, owner, verdict, miss, isMissEarlier, hint, builtIn
             </Button>
           )}
           {offersSolution && builtIn.kind === 'lesson' && <SolutionButton lessonId={builtIn.id} />}
-          {offersSolution && runbook && <RunbookButton runbook={runbook} label={texts.solution} isPrimary={false} />}
+          {offersSolution && runbook && <RunbookButton runbook={runbook} hints={hints} isPrimary={false} />}
         </>
       )}
       {!solution && (story || drawn.headline || drawn.card) && (
@@ -262,7 +263,14 @@ function Result({ challenge, verdict, miss, isMissEarlier }: ChallengeState & { 
   const language = useLanguage();
   const text = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
   const feedback = text && isMissEarlier ? texts.earlier(text) : text;
-  if (verdict === undefined) return feedback && <InlineMarkup>{feedback}</InlineMarkup>;
+  const isDeadEnd = useIsDeadEnd(challenge);
+  if (verdict === undefined)
+    return (
+      <>
+        {isDeadEnd && <b>{texts.deadEnd} </b>}
+        {feedback && <InlineMarkup>{feedback}</InlineMarkup>}
+      </>
+    );
   const { outcome, kind, at } = verdict;
   const hasPassed = isPassed(verdict);
   const details = {

@@ -6,6 +6,7 @@ import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx
 import { useRunState, useStore } from '../../core/hooks.ts';
 import { useChallengeTitle } from './ChallengeTitle.ts';
 import { challengeSessionOf } from './challengeSession.ts';
+import { useIsDeadEnd } from './useIsDeadEnd.ts';
 
 export function ChallengeHeader() {
   const app = useApp();
@@ -28,10 +29,15 @@ export function ChallengeHeader() {
 /** Stands where a lesson shows its progress. */
 export function ChallengeStatus() {
   const { states } = useMessages().challenge;
-  const verdict = useStore(challengeSessionOf(useApp()).store, (state) => state.verdict);
+  const { challenge, verdict } = useStore(challengeSessionOf(useApp()).store);
   const isWaiting = useIsWaitingToStart();
-  const whileOpen = isWaiting ? 'waiting' : 'open';
-  const state = verdict === undefined ? whileOpen : isPassed(verdict) ? 'passed' : 'failed';
+  const isDeadEnd = useIsDeadEnd(challenge);
+  function currentState(): keyof typeof states {
+    if (verdict !== undefined) return isPassed(verdict) ? 'passed' : 'failed';
+    if (isDeadEnd) return 'deadEnd';
+    return isWaiting ? 'waiting' : 'open';
+  }
+  const state = currentState();
   return (
     <span className={styles.status} data-challenge-state={state}>
       {states[state]}

@@ -1,4 +1,4 @@
-/** "On a real cluster": a button that opens a challenge's runbook in a dialog. */
+/** A button that opens a challenge's runbook in a dialog: "On a real cluster", or with the hints before it, "Solution". */
 
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -22,24 +22,27 @@ interface RunbookProps {
 
 interface RunbookButtonProps extends RunbookProps {
   readonly isPrimary: boolean;
-  /** Omitted: the dialog's title. */
-  readonly label?: string;
+  /** The drill's hints, whose commands solve it when typed in order. They make the dialog its solution. */
+  readonly hints?: Challenge['hints'];
 }
 
-export function RunbookButton({ runbook, isPrimary, label }: RunbookButtonProps) {
-  const { title } = useMessages().challenge.runbook;
+export function RunbookButton({ runbook, isPrimary, hints }: RunbookButtonProps) {
+  const texts = useMessages().challenge;
+  const label = hints && texts.solution;
+  const title = label ?? texts.runbook.title;
   const [isOpen, setOpen] = useKeptState(`runbook.isOpen ${label}`, false);
   return (
     <>
       <Button kind={isPrimary ? 'primary' : undefined} data-action="runbook" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {label ?? title}
+        {title}
       </Button>
       {/* The portal keeps the banner's styles out of the dialog. */}
       {isOpen &&
         createPortal(
           <Dialog title={title} size={62} onClose={() => setOpen(false)}>
             <div className={styles.runbook}>
-              <RunbookContent runbook={runbook} />
+              {hints && <ConsoleSteps hints={hints} />}
+              <RunbookContent runbook={runbook} stepsTitle={hints ? texts.runbook.title : texts.runbook.steps} />
             </div>
           </Dialog>,
           document.body,
@@ -48,7 +51,26 @@ export function RunbookButton({ runbook, isPrimary, label }: RunbookButtonProps)
   );
 }
 
-function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
+function ConsoleSteps({ hints }: Pick<Challenge, 'hints'>) {
+  const texts = useMessages().challenge;
+  const language = useLanguage();
+  return (
+    <>
+      <h3>{texts.inThisConsole}</h3>
+      <p className={content.intro}>{texts.solutionIntro}</p>
+      <ol>
+        {hints.map((hint) => (
+          <li key={hint.en}>
+            {/* The prompt is behind the dialog, so the commands are plain code. */}
+            <InlineMarkup>{hint[language].replaceAll('`{prompt}', '`')}</InlineMarkup>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function RunbookContent({ runbook: { clues, steps, guide }, stepsTitle }: RunbookProps & { readonly stepsTitle: string }) {
   const texts = useMessages().challenge.runbook;
   const language = useLanguage();
   const [copied, setCopied] = useState<string>();
@@ -66,7 +88,7 @@ function RunbookContent({ runbook: { clues, steps, guide } }: RunbookProps) {
           </ul>
         </>
       )}
-      <h3>{texts.steps}</h3>
+      <h3>{stepsTitle}</h3>
       <p className={content.intro}>
         <InlineMarkup>{texts.adapt}</InlineMarkup>
       </p>

@@ -2,20 +2,33 @@
 /** A challenge's header has a title that is safe to show. Its bar has a clock only if time matters, and marks outdated feedback. */
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { type Challenge, loadLesson } from '../../../../src/lessons/index.ts';
+import { type Challenge, deadEndOf, loadLesson } from '../../../../src/lessons/index.ts';
 import { SECOND } from '../../../../src/sim/index.ts';
-import { AppProvider, MessagesProvider } from '../../../../src/ui/core/appContext.tsx';
+import { AppProvider, type AppServices, MessagesProvider } from '../../../../src/ui/core/appContext.tsx';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { ChallengeBar } from '../../../../src/ui/learn/challenge/ChallengeBar.tsx';
 import { ChallengeHeader } from '../../../../src/ui/learn/challenge/ChallengeHeader.tsx';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
-import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
+import { openBuiltInChallenge, openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
 import { releasedLesson } from '../../../released/course.ts';
 import { createTestRoot } from '../../testRoot.ts';
-import { createInlineApp, pass } from '../tutorial/inlineApp.ts';
+import { consolesOf, createInlineApp, pass } from '../tutorial/inlineApp.ts';
 
 /** Only the test's own timeout applies. */
 const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
+
+function render(app: AppServices, isBrief = false): HTMLElement {
+  const bar = document.createElement('div');
+  createTestRoot(bar, { usesAct: false }).render(
+    <AppProvider app={app}>
+      <MessagesProvider messages={ENGLISH}>
+        <ChallengeHeader />
+        <ChallengeBar isBrief={isBrief} />
+      </MessagesProvider>
+    </AppProvider>,
+  );
+  return bar;
+}
 
 async function open(goal: string, changes: Partial<Challenge> = {}) {
   const app = createInlineApp(false);
@@ -25,15 +38,7 @@ async function open(goal: string, changes: Partial<Challenge> = {}) {
   run.passTime(100);
   /** Animation frames do not run here, so each look renders a new bar. */
   async function look(isBrief = false) {
-    const bar = document.createElement('div');
-    createTestRoot(bar, { usesAct: false }).render(
-      <AppProvider app={app}>
-        <MessagesProvider messages={ENGLISH}>
-          <ChallengeHeader />
-          <ChallengeBar isBrief={isBrief} />
-        </MessagesProvider>
-      </AppProvider>,
-    );
+    const bar = render(app, isBrief);
     await until(() => expect(bar.textContent).not.toBe(''));
     return {
       title: bar.querySelector('[data-region="challengeHeader"] p')?.textContent.trim(),
@@ -96,18 +101,44 @@ test('a failed built-in challenge offers its solution and the next challenge, ex
   const { challenge = expect.unreachable() } = await loadLesson('L08');
   openChallenge(app, challenge, { activity: SCENE });
   await pass(app, 0);
-  const bar = document.createElement('div');
-  createTestRoot(bar, { usesAct: false }).render(
-    <AppProvider app={app}>
-      <MessagesProvider messages={ENGLISH}>
-        <ChallengeBar />
-      </MessagesProvider>
-    </AppProvider>,
-  );
+  const bar = render(app);
   const offers = () => ['Solution', 'Next challenge'].filter((label) => bar.textContent.includes(label));
   challengeSessionOf(app).store.setState({ verdict: { outcome: 'timeout', at: challenge.run.end + challenge.limit } });
   await until(() => expect(offers()).toEqual(['Solution', 'Next challenge']));
   app.runs.setRuns({ isInAssignment: true });
   challengeSessionOf(app).store.setState({ verdict: { outcome: 'timeout', at: challenge.run.end + challenge.limit } });
   await until(() => expect([bar.textContent.includes('Time is up'), offers()]).toEqual([true, []]));
+});
+
+test.each([
+  ['lesson', 'L10', 'sleep 1'],
+  ['lesson', 'L12', 'fault isolate 1'],
+  ['lesson', 'L17', 'for i in 1 2 3 4 5 6; do etcdctl put a $i; done'],
+  ['drill', 'noSpace', 'del /report'],
+  ['drill', 'oneWayPartition', 'del /config/db'],
+] as const)('the %s %s says that it can no longer be solved after %s', async (kind, id, line) => {
+  const app = createInlineApp(false);
+  await openBuiltInChallenge(app, { kind, id });
+  await pass(app, 0);
+  expect(deadEndOf(id)?.(app.runs.getState().run.discreteFrame()), 'at the start').toBe(false);
+  consolesOf(app).getState().submit(1, line);
+  await pass(app, 3);
+  const bar = render(app);
+  await until(() => expect(bar.querySelector('[data-challenge-state]')?.textContent).toBe(ENGLISH.challenge.states.deadEnd));
+  await until(() => expect(bar.textContent).toContain(ENGLISH.challenge.deadEnd));
+});
+
+test('the solution of a drill has the commands for this console, and then those for a real cluster', async () => {
+  const app = createInlineApp(false);
+  await openBuiltInChallenge(app, { kind: 'drill', id: 'oneWayPartition' });
+  await pass(app, 0);
+  challengeSessionOf(app).store.setState({ hint: 2 });
+  const bar = render(app);
+  await until(() => expect(bar.querySelector('[data-action="runbook"]')).not.toBeNull());
+  bar.querySelector<HTMLElement>('[data-action="runbook"]')?.click();
+  await until(() =>
+    expect(document.querySelector('dialog')?.textContent).toMatch(
+      /^Solution.*In this console.*put \/status ok.*On a real cluster/s,
+    ),
+  );
 });
