@@ -32,6 +32,8 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
       return [`${member} is not ready`, `${member} ${is} not ready: it ${has} yet to apply ${entry}.`];
     }
     case 'noLeader':
+      if (isPast && state.isRead)
+        return ['waits for a leader', `No leader had confirmed the read, and by then ${member} knew of none.`];
       return ['waits for a leader', `${member} ${tense('knows', 'knew')} no leader, so the request ${waits}.`];
     case 'raisesAlarm':
       return [`${member} is out of space`, `${member} ${has} no space for the write, and ${is} raising an alarm.`];

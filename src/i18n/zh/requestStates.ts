@@ -32,7 +32,7 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
           : `${state.member} ${then}尚未就绪，因为启动后还没能通过 Raft 发布自身信息。`,
       ];
     case 'noLeader':
-      return ['等待 Leader', `${state.member} ${then}不知道谁是 Leader，${isPast ? '无法处理请求' : '请求只能等待'}。`];
+      return ['等待 Leader', withoutLeader(state.member, state.isRead === true, isPast)];
     case 'raisesAlarm':
       return [`${state.member} 空间不足`, `${state.member} ${then}存不下这次写入，正在发出告警。`];
     case 'proposed':
@@ -86,4 +86,11 @@ export function wordRequest(state: RequestState, isPast = false, isSimple = fals
         `${term('ReadIndex 已完成，但 ', '')}${state.member} 只应用到条目 ${state.applied}，要应用到条目 ${state.index} 才能读取。`,
       ];
   }
+}
+
+function withoutLeader(member: string, isRead: boolean, isPast: boolean): string {
+  if (!isPast) return `${member} 不知道谁是 Leader，请求只能等待。`;
+  return isRead
+    ? `这次读取一直没有得到 Leader 的确认，到最后 ${member} 也不知道谁是 Leader。`
+    : `${member} 当时不知道谁是 Leader，无法处理请求。`;
 }

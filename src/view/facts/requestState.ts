@@ -69,7 +69,7 @@ export function requestStateOf(frame: Frame, call: CallFrame, isWithheld = false
     case 'readIndex':
       if (isInFaultySync(frame, endpoint)) return { type: 'readBlocked', member };
       return endpoint.leader === 0
-        ? { type: 'noLeader', member }
+        ? { type: 'noLeader', member, isRead: true }
         : { type: 'readIndex', member, leader: memberName(endpoint.leader) };
     case 'apply':
       return applied < phase.index ? { type: 'readApply', member, index: phase.index, applied } : undefined;

@@ -35,7 +35,12 @@ export type RequestState =
   /** The member has not applied its own attributes yet. If `awaitsLogin` is set, it has not applied the client's login. */
   | { readonly type: 'notReady'; readonly member: string; readonly awaitsLogin: boolean }
   /** The member knows no leader ('noLeader'), or will forward the request after its current fsync ('proposed'). */
-  | { readonly type: 'noLeader' | 'proposed'; readonly member: string }
+  | {
+      readonly type: 'noLeader' | 'proposed';
+      readonly member: string;
+      /** The request is a read, which may have waited for a leader's confirmation before the member lost that leader. */
+      readonly isRead?: true;
+    }
   /** The member has no space for the write, and refuses it once it has raised the alarm. */
   | { readonly type: 'raisesAlarm'; readonly member: string }
   /** The member of a read is blocked in fsync, so its ReadIndex request may not have left. */

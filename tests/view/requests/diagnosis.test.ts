@@ -152,3 +152,12 @@ it('advises a retry when the fault is over, and a longer timeout when it was too
   expect(hintOf(deadline(2, 'moveLeader'))).toBe('n2 did not respond within 5 s.');
   expect(hintOf(deadline(2, 'put', { timeout: 1_000 }))).toContain('0.001 s is too short: try --command-timeout=5s');
 });
+
+it('a get at an isolated follower does not say that the member knew no leader all along', () => {
+  const { fault, ask, wait, hintOf, deadline } = cluster();
+  fault('isolate 1');
+  ask(1, rangeRequest('a', ''));
+  wait(5);
+  expect(hintOf(deadline(1, 'range'))).toMatch(/^No leader had confirmed the read, and by then n1 knew of none\./);
+  expect(hintOf(deadline(1, 'range'), chinese)).toContain('到最后 n1 也不知道谁是 Leader');
+});
