@@ -9,7 +9,15 @@ import { absenceOf, hears, isActive, quorumLossOf, reaches, reachesQuorum } from
 import { leaderWithQuorum } from '../facts/leader.ts';
 import { voterShortageOf } from '../facts/shortage.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
-import type { ActionChange, ChangeData, ClusterFacts, MemberFacts, Presence, VoterShortage } from '../frame/changeTypes.ts';
+import type {
+  ActionChange,
+  ChangeData,
+  ClusterFacts,
+  MemberArrival,
+  MemberFacts,
+  Presence,
+  VoterShortage,
+} from '../frame/changeTypes.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, namesOf, ordinalsOf } from '../frame/lookup.ts';
 import { membershipStatusOf, presentOrdinals } from '../frame/membership.ts';
@@ -44,10 +52,11 @@ export function compareCluster(
   const breach = safetyBreachOf(frame);
   const isJoint = config.votersOutgoing.length > 0;
   const mayBeRepaired = actions.some(mayRepair);
+  const hasLostLeader = leader === undefined && before.periods.at(-1)?.hasLeader === true;
   const pairs = frame.members.map((member) => {
     const old = before.members[member.ordinal - 1] ?? NEW_MEMBER;
     const presence = presenceOf(frame, member, old, leader, shortage === undefined);
-    return { member, old, now: factsOf(frame, member, old, presence, mayBeRepaired) };
+    return { member, old, now: factsOf(frame, member, old, presence, { mayBeRepaired, hasLostLeader }) };
   });
   const winner = pairs.find(({ old, now }) => now.leads > 0 && old.leads === 0)?.member;
   const begun = pairs.flatMap(({ old, now }) => (now.campaigns > old.campaigns ? now.campaigns : []));
@@ -109,15 +118,36 @@ function mayRepair({ action, sources }: ActionChange): boolean {
   return !NO_REPAIRS.includes(action.is) && !losesAll;
 }
 
-function factsOf(frame: Frame, member: MemberFrame, old: MemberFacts, presence: Presence, mayBeRepaired: boolean): MemberFacts {
+/** What has happened to the cluster at the frame's instant. */
+interface ClusterEvents {
+  readonly mayBeRepaired: boolean;
+  /** It had a leader with a quorum, and now has none. */
+  readonly hasLostLeader: boolean;
+}
+
+function arrivalOf({ since }: MemberFrame, old: MemberFacts, presence: Presence, events: ClusterEvents): MemberArrival {
+  if (presence === 'absent' || (old.arrival === 'joined' && old.presence !== 'present')) return 'joined';
+  if (presence === 'cutOff') return 'back';
+  const isSameProcess = since === old.since;
+  switch (old.presence) {
+    case 'blocked':
+      return isSameProcess ? 'otherLeader' : 'back';
+    case 'cutOff':
+      return isSameProcess && !events.mayBeRepaired ? 'otherLeader' : 'back';
+    case 'returning':
+      // A member that is back, and has missed a leader since, no longer returns when it follows the next one.
+      return isSameProcess && presence === 'returning' && events.hasLostLeader ? 'otherLeader' : old.arrival;
+    default:
+      return 'back';
+  }
+}
+
+function factsOf(frame: Frame, member: MemberFrame, old: MemberFacts, presence: Presence, events: ClusterEvents): MemberFacts {
   const { role, term, since, former } = member;
-  const hasStayed = (old.presence === 'blocked' || (old.presence === 'cutOff' && !mayBeRepaired)) && since === old.since;
-  const isOtherLeader = presence !== 'cutOff' && (hasStayed || (old.presence === 'returning' && old.arrival === 'otherLeader'));
-  const isNew = presence === 'absent' || (old.arrival === 'joined' && old.presence !== 'present');
   return {
     presence,
     since,
-    arrival: isNew ? 'joined' : isOtherLeader ? 'otherLeader' : 'back',
+    arrival: arrivalOf(member, old, presence, events),
     leads: role === 'leader' && former === undefined ? term : 0,
     campaigns: role === 'candidate' && former === undefined ? term : 0,
     reached: ordinalsOf(frame.members.filter((other) => reaches(frame, member, other))),

@@ -6,6 +6,7 @@ import { MAX_CHANGES, ONE_ACTION } from '../changes/changeList.ts';
 import { textsOf } from '../fold/state.ts';
 import type { ActionChange, Change } from '../frame/changeTypes.ts';
 import type { CommandResult } from '../frame/commandResult.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { Frame } from '../frame/frame.ts';
 import { CLUSTER, tablesAt } from '../frame/tablesAt.ts';
 import { lateAfter } from '../frame/timing.ts';
@@ -57,7 +58,7 @@ export function changeRowsOf(frame: Frame, exampleCalls = 0, known = new WeakMap
       return { ...change, member: id === undefined ? added : frame.callIndex.log.memberNames.get(id) };
     }
     const activity = activities[i];
-    if (activity === undefined || repeatsAction(change, action) || stating.some((each) => isStatedBy(change, each))) return [];
+    if (activity === undefined || repeatsAction(change, changes) || stating.some((each) => isStatedBy(change, each))) return [];
     return {
       type: 'change',
       id: change.id,
@@ -116,12 +117,18 @@ function isStartAfterAdd({ action, at }: Change & ActionChange, changes: readonl
   return action.is === 'start' && changes.some(isAdded);
 }
 
-function repeatsAction(change: Change, action: (Change & ActionChange) | undefined): boolean {
-  const type = action !== undefined && change.at - action.at < ONE_ACTION ? DIRECT_EFFECTS[action.action.is] : undefined;
-  return type === change.type && 'members' in change && change.members.length <= (action?.action.members.length ?? 0);
+/** Whether the change only says what the actions of its instant did to their members. */
+function repeatsAction(change: Change, changes: readonly Change[]): boolean {
+  if (change.type !== 'stopped' && change.type !== 'paused') return false;
+  const affected = changes.flatMap((each) => {
+    const isJustBefore = each.id < change.id && change.at - each.at < ONE_ACTION;
+    const isCause = isJustBefore && each.type === 'action' && each.action.is === DIRECT_CAUSES[change.type];
+    return isCause ? each.action.members.map((member) => memberName(member)) : [];
+  });
+  return change.members.every((name) => affected.includes(name));
 }
 
-const DIRECT_EFFECTS: Readonly<Partial<Record<string, Change['type']>>> = { stop: 'stopped', pause: 'paused' };
+const DIRECT_CAUSES: Readonly<Partial<Record<Change['type'], ActionDescription['is']>>> = { stopped: 'stop', paused: 'pause' };
 const STATED_BY_RESULT: Readonly<Partial<Record<CommandResult['type'], Change['type']>>> = {
   members: 'membership',
   leaderMoved: 'elected',

@@ -302,7 +302,7 @@ export interface LeaseTimer {
 /** A `returning` member could follow a leader again, but does not yet. An `absent` one is no member, or has never run. */
 export type Presence = 'present' | 'returning' | 'cutOff' | 'stopped' | 'paused' | 'blocked' | 'shuttingDown' | 'absent';
 
-/** With `otherLeader`, no fault was repaired, but the leader that the member could not reach no longer leads. */
+/** With `otherLeader`, the leader that the member did not hear no longer leads, and no fault was repaired since. */
 export type MemberArrival = 'joined' | 'back' | 'otherLeader';
 
 export interface MemberFacts {
