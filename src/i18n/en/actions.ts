@@ -1,9 +1,29 @@
 /** The texts of each kind of action, for the timeline, toasts and branch names. */
 import type { ActionDescription } from '../../view/index.ts';
-import type { ActionSubject, ActionTexts } from './actionTexts.ts';
+import { type ActionSubject, type ActionTexts, type LinkGroup, linkNotation } from './actionTexts.ts';
+import { list } from './lists.ts';
 import { messageActions } from './messageActions.ts';
 
-const linksOf = ({ path, links }: ActionSubject) => (links === 'all' ? 'all links' : path || 'links');
+function linksOf({ path, links, linkGroups }: ActionSubject): string {
+  if (links === 'all') return 'all links';
+  return linkGroups.some(isHardToRead) ? linkGroups.map(wordGroup).join('; ') : path || 'links';
+}
+
+/** In `n2 – n1, n3`, the dash seems to join only its neighbours. */
+function isHardToRead({ from, to, isOneWay }: LinkGroup): boolean {
+  return !isOneWay && from.length + to.length > 2;
+}
+
+function wordGroup(group: LinkGroup): string {
+  return isHardToRead(group) ? `the links of ${list(group.from)} to ${list(group.to)}` : linkNotation([group]);
+}
+
+/** Begins a sentence: "n2’s disk", or "The disks of n2 and n3". */
+function partOf({ names, name }: ActionSubject, part: string): string {
+  return names.length > 1 ? `The ${part}s of ${list(names)}` : `${name}’s ${part}`;
+}
+
+const verbFor = ({ names }: ActionSubject, one: string, many: string): string => (names.length > 1 ? many : one);
 
 export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   stop: {
@@ -77,34 +97,34 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   diskSlow: {
     label: ({ name }) => [`slow disk ${name}`, 'slow disk', name],
     done: ({ name, names, text }) => `${name}${names.length > 1 ? ' have slow disks' : '’s disk is slow'}: ${text} per fsync`,
-    branch: ({ name }) => `${name}’s disk slow`,
-    branchWithout: ({ name }) => `${name}’s disk not slowed`,
+    branch: (subject) => `${partOf(subject, 'disk')} slow`,
+    branchWithout: (subject) => `${partOf(subject, 'disk')} not slowed`,
   },
   diskStall: {
     label: ({ name }) => [`stall disk ${name}`, 'stall disk', name],
-    done: ({ name }) => `${name}’s disk stalled`,
-    branchWithout: ({ name }) => `${name}’s disk not stalled`,
+    done: (subject) => `${partOf(subject, 'disk')} stalled`,
+    branchWithout: (subject) => `${partOf(subject, 'disk')} not stalled`,
   },
   diskOk: {
     label: ({ name }) => [`repair disk ${name}`, 'disk ok', name],
-    done: ({ name }) => `${name}’s disk repaired`,
-    branchWithout: ({ name }) => `${name}’s disk not repaired`,
+    done: (subject) => `${partOf(subject, 'disk')} repaired`,
+    branchWithout: (subject) => `${partOf(subject, 'disk')} not repaired`,
   },
   clockRate: {
     label: ({ name, text }) => [`clock ${name} ${text}`, `${name} ${text}`, name],
-    done: ({ name, text }) => `${name}’s clock runs at ${text}`,
-    branchWithout: ({ name, text }) => `${name}’s clock not at ${text}`,
+    done: (subject) => `${partOf(subject, 'clock')} ${verbFor(subject, 'runs', 'run')} at ${subject.text}`,
+    branchWithout: (subject) => `${partOf(subject, 'clock')} not at ${subject.text}`,
   },
   clockJump: {
     label: ({ name, text }) => [`clock ${name} ${text}`, `${name} ${text}`, name],
-    done: ({ name, text }) => `${name}’s wall clock jumped by ${text}`,
-    active: ({ name, text }) => `${name}’s wall clock is off by ${text}`,
-    branchWithout: ({ name }) => `${name}’s wall clock not moved`,
+    done: (subject) => `${partOf(subject, 'wall clock')} jumped by ${subject.text}`,
+    active: (subject) => `${partOf(subject, 'wall clock')} ${verbFor(subject, 'is', 'are')} off by ${subject.text}`,
+    branchWithout: (subject) => `${partOf(subject, 'wall clock')} not moved`,
   },
   clockOk: {
     label: ({ name }) => [`correct clock ${name}`, 'clock ok', name],
-    done: ({ name }) => `${name}’s clock corrected`,
-    branchWithout: ({ name }) => `${name}’s clock not corrected`,
+    done: (subject) => `${partOf(subject, 'clock')} corrected`,
+    branchWithout: (subject) => `${partOf(subject, 'clock')} not corrected`,
   },
   cut: {
     active: (subject) => (subject.link === '' ? `Cut ${linksOf(subject)}` : `Link ${subject.path} is cut`),

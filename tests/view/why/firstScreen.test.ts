@@ -89,7 +89,7 @@ it('follows two writes in a minority until they are discarded', () => {
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
     n3 won term 2 without it, and committed its own entry 2.
-    Healed n1, n2 – n3, n4, n5
+    Healed the links of n1 and n2 to n3, n4 and n5
     n1 and n2 deleted entry 2 to match n3’s log."
   `);
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`

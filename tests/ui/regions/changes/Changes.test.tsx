@@ -96,10 +96,14 @@ test.each<[string, string, (actions: AppServices['actions']) => void]>([
 });
 
 test.each([
-  ['slow 3 400ms', 'Latency set to 400 ms on n3 – n1, n2, n4, n5', '已将 n3 与 n1、n2、n4、n5 之间的链路延迟设为 400 ms'],
+  [
+    'slow 3 400ms',
+    'Latency set to 400 ms on the links of n3 to n1, n2, n4 and n5',
+    '已将 n3 与 n1、n2、n4、n5 之间的链路延迟设为 400 ms',
+  ],
   ['slow all 40ms', 'Latency set to 40 ms on all links', '已将所有链路的延迟设为 40 ms'],
   ['slow 1-3 40ms; slow 3>1', 'Latency reset on n3 → n1', '已重置 n3 到 n1 方向的链路延迟'],
-  ['isolate 1; rejoin 1', 'Healed n1 – n2, n3, n4, n5', '已修复 n1 与 n2、n3、n4、n5 之间的链路'],
+  ['isolate 1; rejoin 1', 'Healed the links of n1 to n2, n3, n4 and n5', '已修复 n1 与 n2、n3、n4、n5 之间的链路'],
   ['cut 2>1,3,4,5', 'Cut n2 → n1, n3, n4, n5: n2 could receive, but no one heard it', '已切断 n2 到 n1、n3、n4、n5 方向的链路'],
   ['cut 1,3>2', 'Cut n1, n3 → n2', '已切断 n1、n3 到 n2 方向的链路'],
   ['cut 1-2; cut 4>3; heal all', 'Healed n1 – n2; n4 → n3', '已修复 n1 与 n2 之间的链路以及 n4 到 n3 方向的链路'],
