@@ -20,6 +20,8 @@ export interface FlightSummary {
   readonly refusal: RuleUse | undefined;
   /** The call that it forwards. */
   readonly call: CallFrame | undefined;
+  /** It is the HTTP response by which a follower confirms that a snapshot has arrived. */
+  readonly isSnapshotReceipt: boolean;
 }
 
 type FlightTopic = 'election' | 'log' | 'read' | 'idle';
@@ -75,9 +77,16 @@ export function summarizeFlights(frame: Frame, flights: readonly Flight[]): read
       flight,
       entries: flight.kind === 'append' ? entriesOf(frame, flight) : [],
       refusal: refusalIn(frame, flight),
+      isSnapshotReceipt: isSnapshotReceipt(frame, flight),
       call:
         flight.kind === 'forward' ? frame.calls.find(({ phase }) => 'flight' in phase && phase.flight === flight.id) : undefined,
     }));
+}
+
+/** The trace has one code for all peer calls. This one ends the leader's wait, which begins when it sends the snapshot. */
+function isSnapshotReceipt({ members, flights }: Frame, { kind, from, to }: Flight): boolean {
+  if (kind !== 'other' || members[to - 1]?.progress[from - 1]?.state !== 'snapshot') return false;
+  return !flights.some((each) => each.kind === 'snapshot' && each.to === from);
 }
 
 function entriesOf({ members, texts }: Frame, { from, index, count, entryTerm = 0 }: Flight): readonly EntryText[] {

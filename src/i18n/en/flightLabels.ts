@@ -17,6 +17,7 @@ export const flightLabels = {
   upTo: (index: number) => `up to ${index}`,
   forward: 'forwarded',
   request: 'request',
+  snapshotReceived: 'snapshot received',
   other: 'message',
   lost: (name: string) => `lost: ${name}`,
   /** At a stop that leaves out Raft's names of the messages. */

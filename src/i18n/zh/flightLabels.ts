@@ -17,6 +17,7 @@ export const flightLabels: Messages['flightLabels'] = {
   upTo: (index) => `截至 ${index}`,
   forward: '转发',
   request: '请求',
+  snapshotReceived: '已收到快照',
   other: '消息',
   lost: (name) => `已丢失：${name}`,
   saved: '已确认',

@@ -23,7 +23,7 @@ export function previousEntryText({ index, count, prevTerm }: Flight, messages: 
 }
 
 export function flightText(
-  { flight, entries, refusal, call }: FlightSummary,
+  { flight, entries, refusal, call, isSnapshotReceipt }: FlightSummary,
   messages: Messages,
   drawn: Drawn = DEFAULT_DRAWN,
 ): FlightText {
@@ -31,6 +31,7 @@ export function flightText(
   const { kind, term, index, count, commitIndex } = flight;
   const plain: Partial<Record<typeof kind, string>> = drawn.messageLabels ? {} : texts.plain;
   const withTerm = (name: string): FlightText => (drawn.terms ? [name, texts.term(term)] : [name]);
+  if (isSnapshotReceipt) return [texts.snapshotReceived];
   if (plain[kind] !== undefined) return [plain[kind]];
   // The short form names no member.
   if (refusal !== undefined && drawn.terms && drawn.messageLabels)
