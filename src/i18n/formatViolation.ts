@@ -1,6 +1,6 @@
 /** Formats an invariant violation, for the page and the command line. */
 import { memberName, replaceControlChars, truncate } from '../base/index.ts';
-import type { Fact, Invariant, Violation } from '../view/index.ts';
+import { type Fact, type Invariant, isPlaceholderSummary, type Violation } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import type { FactWording } from './en/violations.ts';
 
@@ -18,7 +18,7 @@ export interface ViolationTexts {
 export function formatViolation(messages: Messages, clock: (time: number) => string): ViolationTexts {
   const { rules, cases, facts, consequences } = messages.violations;
   const risks: Readonly<Record<string, string>> = messages.violations.risks;
-  const wording: FactWording = { name: memberName, clock, text: shorten };
+  const wording: FactWording = { name: memberName, clock, text: shorten, isInvented: isPlaceholderSummary };
   return {
     title({ rule, facts: cited }) {
       const [first, second] = cited ?? [];

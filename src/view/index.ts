@@ -95,7 +95,14 @@ export type { CallPhase, RequestState } from './frame/callPhase.ts';
 export type { Change, VoterShortage } from './frame/changeTypes.ts';
 export { initialConfig } from './frame/configFrame.ts';
 export { hasPassed, hasSameState, isValidAt, memoize, withHeartbeats } from './frame/discreteState.ts';
-export { entryText, isLeaseExpiry, isLeaseRevoke, isPlaceholder, isRequestOrInternalWrite } from './frame/entryTexts.ts';
+export {
+  entryText,
+  isLeaseExpiry,
+  isLeaseRevoke,
+  isPlaceholder,
+  isPlaceholderSummary,
+  isRequestOrInternalWrite,
+} from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';

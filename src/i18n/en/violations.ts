@@ -8,6 +8,8 @@ export interface FactWording {
   clock(time: number): string;
   /** A key or value as short, printable text. */
   text(bytes: string): string;
+  /** Whether the entry only fills an index of a given log. Its command is not quoted. */
+  isInvented(entry: EntrySummary): boolean;
 }
 
 export type FactSentences = { readonly [Type in Fact['type']]: (fact: FactOf<Type>, wording: FactWording) => string };
@@ -71,7 +73,9 @@ const risks = {
 } satisfies Partial<Record<CheckedInvariant, string>>;
 
 /** An entry's command, as a noun phrase; undefined if only its index and term are known. */
-function content({ kind, key, value }: EntrySummary, { text }: FactWording): string | undefined {
+function content(summary: EntrySummary, { text, isInvented }: FactWording): string | undefined {
+  if (isInvented(summary)) return undefined;
+  const { kind, key, value } = summary;
   if (kind === 'put') return `“put ${text(key)} ${text(value)}”`;
   if (kind === 'delete') return `“del ${text(key)}”`;
   if (kind === 'other') return key === '' ? undefined : `a request (${key})`;

@@ -3,7 +3,9 @@ import { type Bytes, utf8Decode } from '../../base/index.ts';
 import type { EntrySummary, ResponseDetail, StoreSummary } from '../../view/index.ts';
 import type { violations as english, FactSentences, FactWording } from '../en/violations.ts';
 
-function content({ kind, key, value }: EntrySummary, { text }: FactWording): string | undefined {
+function content(summary: EntrySummary, { text, isInvented }: FactWording): string | undefined {
+  if (isInvented(summary)) return undefined;
+  const { kind, key, value } = summary;
   if (kind === 'put') return `“put ${text(key)} ${text(value)}”`;
   if (kind === 'delete') return `“del ${text(key)}”`;
   if (kind === 'other') return key === '' ? undefined : `“${key}”请求`;

@@ -1,5 +1,5 @@
 /** Stores and looks up the display text of log entries by term and index. */
-import { type EntryRecord, MAX_MEMBERS } from '../../sim/index.ts';
+import { type EntryRecord, type EntrySummary, MAX_MEMBERS, presetPut } from '../../sim/index.ts';
 import type { EntryText } from './logTypes.ts';
 
 /** Identifies an entry: in a correct cluster no two entries share term and index. Raft §5.3. */
@@ -39,6 +39,12 @@ export function isLeaseExpiry(entry: EntryText): boolean {
 /** Whether the entry only fills an index of a given log, with an invented command (`src/sim/run/initialCluster.ts`). */
 export function isPlaceholder({ kind, key, call }: Pick<EntryText, 'kind' | 'key'> & Partial<Pick<EntryText, 'call'>>): boolean {
   return kind === 'put' && call === 0 && /^i\d+$/.test(key);
+}
+
+/** The same for an entry in a violation, which has no call, so the whole command is compared. */
+export function isPlaceholderSummary({ kind, key, value, term, index }: EntrySummary): boolean {
+  const invented = presetPut(term, index);
+  return kind === 'put' && key === invented.key && value === invented.value;
 }
 
 /** Whether a client requested the entry, or etcd changes the store with it: a lease's expiry, or an automatic compaction. */

@@ -143,3 +143,9 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
       for (const shown of [explanation, nowOf(run.frame())]) expect(shown).toMatchObject({ leaderStatus: { type: 'breach' } });
   }
 });
+
+it('quotes no invented command of a given log', async () => {
+  const { page, shown } = await render(await open('commit-old-term-entries'));
+  expect((await shown('[data-fact="committed"]')).textContent).toContain('entry of term 2');
+  expect(page.textContent).not.toContain('put i');
+});
