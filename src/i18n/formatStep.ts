@@ -71,6 +71,7 @@ function decisionLines(
     same: membersOf(messages, same),
     from: memberName(decision.from),
     words: termsFor(style.isSimple === true),
+    isNeutral: style.isNeutral === true,
     entryOf: (term, index) => style.entryOf?.(term, index),
   };
   // Each rule's function takes that rule's use, which the type checker cannot correlate.

@@ -6,6 +6,7 @@ import { count, entries, its, own, rejected, ruleUses } from './ruleUses.ts';
 import { position, voteNoun } from './whyWording.ts';
 
 const texts = {
+  voteOnce: ({ isKept: _, ...use }, names) => ruleUses.voteOnce(use, names),
   voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
     isGranted ? 'yes' : 'no: compared logs',
     `${isGranted ? `${names.self} granted ${names.name(candidate)} ${own(names, voteNoun(isPreVote))}` : rejected(candidate, names)}: ${names.name(candidate)}’s log ends at ${position(candidateLast)} and ${its(names)} own at ${position(ownLast)}.`,

@@ -75,13 +75,18 @@ export const ruleUses: RuleUseTexts = {
     return ['saved to disk', `${self} saved ${list(parts)} to ${own(names, 'disk')} (fsync).`];
   },
   voteTerm: (use, names) => termCheck(use, names, `did not grant ${names.name(use.from)}’s request`),
-  voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
+  voteOnce: ({ term, votedFor, candidate, outcome, isKept }, names) => {
     const { member, self, name } = names;
     if (outcome === 'passed')
       return votedFor === 0
         ? ['no vote recorded', `${self} had no vote recorded in term ${term}.`]
         : ['same candidate', `${self} had a vote for the same candidate, ${name(candidate)}, recorded in term ${term}.`];
     const choice = votedFor === member ? 'itself' : name(votedFor);
+    if (isKept)
+      return [
+        'no: kept an old vote',
+        `${rejected(candidate, names)}: ${its(names)} votedFor was still ${choice}, from an earlier term.`,
+      ];
     return [
       'no: already voted',
       `${rejected(candidate, names)}: a member has one vote, and ${its(names)} votedFor in term ${term} was already ${choice}.`,
@@ -90,7 +95,8 @@ export const ruleUses: RuleUseTexts = {
   voteUpToDate: (use, names) => {
     const { candidateLast: theirs, ownLast } = use;
     const other = names.name(use.candidate);
-    const decisive = theirs.term === ownLast.term ? 'with equal last terms, the longer log wins' : 'the later last term wins';
+    const rule = theirs.term === ownLast.term ? 'with equal last terms, the longer log wins' : 'the later last term wins';
+    const decisive = use.isGranted === isOlder(use) ? `Figure 2 says that ${rule}` : rule;
     const compared =
       theirs.term === ownLast.term && theirs.index === ownLast.index
         ? `${names.isPlural ? 'all these' : 'both'} logs end at ${position(ownLast)}`

@@ -17,6 +17,8 @@ export interface StepWording {
   /** The name of the sender of the message that they have handled. */
   readonly from: string;
   readonly words: ChooseWords;
+  /** The lines must not say whether the decision was right. */
+  readonly isNeutral: boolean;
   entryOf(term: number, index: number): NamedEntry | undefined;
 }
 

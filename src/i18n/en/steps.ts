@@ -111,8 +111,8 @@ const uses: StepUseTexts = {
     `${does(w.all, ruleUseIn(w.decision, 'ignoredOldVote') ? 'ignores' : 'refuses')} ${w.from}, whose term is too old.`,
     oldTerm(use, w),
   ],
-  voteOnce: ({ votedFor, term }, { all, from, decision }) => [
-    `${ruleUseIn(decision, 'preVote') ? `${all.names} would refuse` : does(all, 'refuses')} ${from}, having voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}.`,
+  voteOnce: ({ votedFor, term, isKept }, { all, from, decision, isNeutral }) => [
+    `${ruleUseIn(decision, 'preVote') ? `${all.names} would refuse` : does(all, 'refuses')} ${from}, having voted for ${votedFor === decision.member ? 'itself' : name(votedFor)}${isKept && !isNeutral ? ' in an earlier term' : ''}.`,
     `A member has only one vote in term ${term}.`,
   ],
   leaderKnown: ({ leader }, { all, from }) => [

@@ -5,6 +5,7 @@ import { count, entries, rejected, ruleUses } from './ruleUses.ts';
 import { entryAt, voteNoun } from './whyWording.ts';
 
 export const neutralUses: typeof english = {
+  voteOnce: ({ isKept: _, ...use }, names) => ruleUses.voteOnce(use, names),
   voteUpToDate: ({ candidate, candidateLast, ownLast, isGranted, isPreVote }, names) => [
     isGranted ? '同意' : '比较日志后拒绝',
     `${isGranted ? `${names.self} 把${voteNoun(isPreVote)}投给了 ${names.name(candidate)}` : rejected(candidate, names)}，当时对方的日志止于${entryAt(candidateLast)}，自己的止于${entryAt(ownLast)}。`,

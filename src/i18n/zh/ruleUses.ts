@@ -65,13 +65,15 @@ export const ruleUses: RuleUseTexts = {
     return ['已落盘', `${self} 完成 fsync，保存了${ballot ? ' ' : ''}${parts.filter(Boolean).join('、')}。`];
   },
   voteTerm: (use, names) => termCheck(use, names, '没有同意这个请求'),
-  voteOnce: ({ term, votedFor, candidate, outcome }, names) => {
+  voteOnce: ({ term, votedFor, candidate, outcome, isKept }, names) => {
     const { member, self, name } = names;
     if (outcome === 'passed')
       return votedFor === 0
         ? ['没有投票记录', `${self} 在任期 ${term} 还没有投票记录。`]
         : ['同一个 Candidate', `${self} 在任期 ${term} 记录的投票对象正是 ${name(candidate)}。`];
     const choice = votedFor === member ? '自己' : ` ${name(votedFor)}`;
+    if (isKept)
+      return ['拒绝：保留了旧选票', `${self} 拒绝了 ${name(candidate)} 的请求：votedFor 仍是${choice}，那是更早任期的投票。`];
     return [
       '拒绝：已投过票',
       `${self} 在任期 ${term} 已把${names.isPlural ? '各自' : ''}仅有的一票投给了${choice}，所以拒绝了 ${name(candidate)} 的请求。`,
@@ -80,7 +82,8 @@ export const ruleUses: RuleUseTexts = {
   voteUpToDate: (use, names) => {
     const { candidateLast: theirs, ownLast: own } = use;
     const other = names.name(use.candidate);
-    const decisive = theirs.term === own.term ? '任期相同时，日志越长越新' : '末尾条目的任期越高，日志越新';
+    const rule = theirs.term === own.term ? '任期相同时，日志越长越新' : '末尾条目的任期越高，日志越新';
+    const decisive = use.isGranted === isOlder(use) ? `按图 2 的规则，${rule}` : rule;
     const compared =
       theirs.term === own.term && theirs.index === own.index
         ? `${names.isPlural ? '各方' : '双方'}的日志都止于${entryAt(own)}`

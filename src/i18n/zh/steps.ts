@@ -100,8 +100,8 @@ const uses: StepUseTexts = {
     spaced`${w.all.names}${ruleUseIn(w.decision, 'ignoredOldVote') ? '忽略' : '拒绝'} ${w.from}：对方的任期过旧。`,
     oldTerm(use, w),
   ],
-  voteOnce: ({ votedFor, term }, { all, from, decision }) => [
-    spaced`${all.names}${ruleUseIn(decision, 'preVote') ? '不愿投票给' : '拒绝'} ${from}：已投票给${votedFor === decision.member ? '自己' : name(votedFor)}。`,
+  voteOnce: ({ votedFor, term, isKept }, { all, from, decision, isNeutral }) => [
+    spaced`${all.names}${ruleUseIn(decision, 'preVote') ? '不愿投票给' : '拒绝'} ${from}：${isKept && !isNeutral ? '在更早的任期' : ''}已投票给${votedFor === decision.member ? '自己' : name(votedFor)}。`,
     `每个节点在任期 ${term} 只有一票。`,
   ],
   leaderKnown: ({ leader }, { all, from }) => [spaced`${all.names}拒绝 ${from}：已有 Leader。`, `${name(leader)} 已赢得这个任期。`],

@@ -64,8 +64,8 @@ interface ValuesByRule {
   persist: { ballot: { term: number; vote: number } | undefined; entries: IndexRange | undefined; snapshot: number };
 
   voteTerm: TermCheck;
-  /** It decides if the member has voted for another one. `votedFor` is the one after `higherTerm`. */
-  voteOnce: { term: number; votedFor: number; candidate: number };
+  /** It decides if the member has voted for another one. `votedFor` is the one after `higherTerm`, which a switch may have kept. */
+  voteOnce: { term: number; votedFor: number; candidate: number; isKept?: true };
   /** The last check of a vote or pre-vote, so it always decides. */
   voteUpToDate: { candidate: number; candidateLast: LogPosition; ownLast: LogPosition; isGranted: boolean; isPreVote: boolean };
 

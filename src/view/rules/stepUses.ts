@@ -164,7 +164,8 @@ function* voteUses(step: RaftStep, check: Exclude<VoteCheck, { type: 'staleTerm'
   // No vote has been cast in the future term of a pre-vote.
   if (term === after.term) {
     const votedFor = term > before.term ? (step.keptVote ?? 0) : before.vote;
-    yield decidedIf(votedFor !== 0 && votedFor !== candidate, { rule: 'voteOnce', term, votedFor, candidate });
+    const kept = votedFor !== 0 && term > before.term && { isKept: true as const };
+    yield decidedIf(votedFor !== 0 && votedFor !== candidate, { rule: 'voteOnce', term, votedFor, candidate, ...kept });
     if (check.type === 'leaderAlive' && votedFor === 0) yield decided({ rule: 'leaderKnown', leader: check.lead, candidate });
   }
   if (check.type === 'voteGranted' || check.type === 'logBehind') {

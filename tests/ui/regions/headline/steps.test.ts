@@ -5,7 +5,7 @@
  */
 import { assert, describe, expect, it } from 'vitest';
 import { ENGLISH, formatStep, loadMessages, type Messages } from '../../../../src/i18n/index.ts';
-import { loadScene } from '../../../../src/lessons/index.ts';
+import { loadLabRun, loadScene } from '../../../../src/lessons/index.ts';
 import { type Action, freshScenario, type Scenario, SECOND } from '../../../../src/sim/index.ts';
 import { formatClock } from '../../../../src/ui/core/format/formatTime.ts';
 import { logEnd, logTerm, NO_STEP_MARKS, type PlaybackStep, phaseTargetOf, stepMarksOf } from '../../../../src/view/index.ts';
@@ -268,6 +268,34 @@ describe('the steps of', () => {
     assert(wrong !== undefined && right !== undefined);
     expect(formatStep(ENGLISH, wrong, { clock: formatClock }).statement).toBe('n3 refuses n2.');
     expect(formatStep(ENGLISH, right, { clock: formatClock, isNeutral: true }).statement).toBe('n3 refuses n2.');
+  });
+
+  it('a vote for the longest log, which names Figure 2 as the source of the rule that it breaks', async () => {
+    const steps = await stepUntil(
+      openWithLogs(
+        2,
+        [
+          [1, 2],
+          [1, 1, 1],
+          [1, 2],
+        ],
+        { unsafe: ['longest-log-wins'] },
+      ),
+      (all) => all.length === 2,
+    );
+    expect(captionsOf(steps).at(-1)).toContain('Figure 2 says that the later last term wins');
+  });
+
+  it('a refusal because of a kept vote, which is of an earlier term unless a student must find that', async () => {
+    const { scenario, journal } = (await loadLabRun('keep-vote')).run;
+    const crash = journal.find(({ action }) => action.type === 'crash') ?? expect.unreachable();
+    const run = openInlineRun(scenario, journal, crash.at + 1);
+    const refusal = (await stepUntil(run, (all) => captionsOf(all).some((caption) => caption.includes('refuses')))).at(-1);
+    assert(refusal !== undefined);
+    expect(formatStep(ENGLISH, refusal, { clock: formatClock }).statement).toBe(
+      'n3 refuses n2, having voted for n1 in an earlier term.',
+    );
+    expect(JSON.stringify(formatStep(ENGLISH, refusal, { clock: formatClock, isNeutral: true }))).not.toContain('earlier');
   });
 
   it('a candidate whose log is too old', async () => {
