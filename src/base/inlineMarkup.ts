@@ -9,10 +9,16 @@ const CONTENT = /(?:\\\*|`[^`*]+`|[^`*])+?/u.source;
 /** Also not a wildcard after a slash, or the operator in `2*(f+1)`. */
 const CLOSING = String.raw`(?<![\s\\/])\*(?!${WORD_CHARACTER}|(?<=\d\*)\()`;
 const SPAN = new RegExp(`(${CODE.source}|${OPENING}${CONTENT}${CLOSING})`, 'u');
+const CODE_SPAN = new RegExp(`(${CODE.source})`, 'u');
 
 /** @returns the prose at even indexes, and the spans of code and emphasis, with their markers, at odd ones */
 export function splitMarkup(text: string): readonly string[] {
   return text.split(SPAN);
+}
+
+/** The same for the content of an emphasis, in which only code is markup. */
+export function splitCode(text: string): readonly string[] {
+  return text.split(CODE_SPAN);
 }
 
 /** @param text prose, or the content of an emphasis */

@@ -1,25 +1,37 @@
 /** Renders the inline markup of lesson text: glossary terms, `code`, *emphasis* and `a proposed command`{prompt}. */
 
 import { Fragment, type ReactNode } from 'react';
-import { splitMarkup, unescapeAsterisks } from '../../../base/index.ts';
+import { splitCode, splitMarkup, unescapeAsterisks } from '../../../base/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { closingPunctuation, ProposedCommand, Punctuated } from '../../components/proposal/ProposedCommand.tsx';
 import { Words } from '../../components/Words.tsx';
 
+/** Renders the text between two positions, and may split it to wrap some parts. */
+type Decorate = (from: number, to: number, render: (part: string) => ReactNode) => ReactNode;
+
 interface InlineMarkupProps {
   readonly children: string;
-  /** Renders the text between two positions, and may split it to wrap some parts. */
-  readonly decorate?: (from: number, to: number, render: (part: string) => ReactNode) => ReactNode;
+  readonly decorate?: Decorate;
 }
 
 export function InlineMarkup({ children: text, decorate = (from, to, render) => render(text.slice(from, to)) }: InlineMarkupProps) {
-  let end = 0;
-  return splitMarkup(text).map((piece, i, pieces) => {
+  return renderPieces(splitMarkup(text), 0, prose, decorate);
+}
+
+/** @param offset the position of the first piece in the whole text */
+function renderPieces(
+  pieces: readonly string[],
+  offset: number,
+  renderProse: (part: string) => ReactNode,
+  decorate: Decorate,
+): ReactNode {
+  let end = offset;
+  return pieces.map((piece, i) => {
     const key = `${i} ${piece}`;
     const start = end;
     end += piece.length;
     const taken = pieces[i - 1]?.endsWith('}') ? closingPunctuation(piece) : '';
-    if (i % 2 === 0) return <Fragment key={key}>{decorate(start + taken.length, end, prose)}</Fragment>;
+    if (i % 2 === 0) return <Fragment key={key}>{decorate(start + taken.length, end, renderProse)}</Fragment>;
     if (piece.endsWith('}'))
       return (
         <Punctuated key={key} punctuation={closingPunctuation(pieces[i + 1])}>
@@ -27,7 +39,7 @@ export function InlineMarkup({ children: text, decorate = (from, to, render) => 
         </Punctuated>
       );
     if (piece.startsWith('`')) return <Fragment key={key}>{decorate(start, end, code)}</Fragment>;
-    return <em key={key}>{decorate(start + 1, end - 1, emphasized)}</em>;
+    return <em key={key}>{renderPieces(splitCode(piece.slice(1, -1)), start + 1, emphasized, decorate)}</em>;
   });
 }
 
@@ -38,13 +50,14 @@ const code = (span: string): ReactNode => span && <code translate="no">{contentO
 
 /** The text without markup, for screen readers and buttons. */
 export function stripMarkup(text: string): string {
-  return splitMarkup(text).reduce(
-    (stripped, piece, i) => stripped + (i % 2 === 0 ? unescapeAsterisks(piece) : contentOf(piece)),
-    '',
-  );
+  return stripPieces(splitMarkup(text));
+}
+
+function stripPieces(pieces: readonly string[]): string {
+  return pieces.map((piece, i) => (i % 2 === 0 ? unescapeAsterisks(piece) : contentOf(piece))).join('');
 }
 
 function contentOf(span: string): string {
   const content = span.slice(1, span.lastIndexOf(span.charAt(0)));
-  return span.startsWith('`') ? content : unescapeAsterisks(content);
+  return span.startsWith('`') ? content : stripPieces(splitCode(content));
 }

@@ -45,6 +45,8 @@ test.each([
   ['A *quorum* (*2 of 3*) is *3*.', 'A quorum (2 of 3) is 3.', ['quorum', '2 of 3', '3']],
   ['每台是一个*节点*，由*Leader*排序', '每台是一个节点，由Leader排序', ['节点', 'Leader']],
   ['2*f+1 is a *majority* of 3*f', '2*f+1 is a majority of 3*f', ['majority']],
+  ['Then *run `get x` again*.', 'Then run get x again.', ['run get x again']],
+  ['*`put` 和 `get`*', 'put 和 get', ['put 和 get']],
   ['*reads*/*writes*', 'reads/writes', ['reads', 'writes']],
   ['长\\*宽\\*高, \\*not\\* but *2\\*f*', '长*宽*高, *not* but 2*f', ['2*f']],
   ['*a `*b*` and `\\*`', '*a *b* and \\*', []],
