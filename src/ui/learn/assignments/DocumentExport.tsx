@@ -10,10 +10,13 @@ import {
 } from '../../../assignments/index.ts';
 import { utf8Decode } from '../../../base/index.ts';
 import { formatDocumentError } from '../../../i18n/index.ts';
+import { runWithChallenge } from '../../../lessons/index.ts';
+import { replaceHiddenPasswords } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { LinkField } from '../../components/LinkField.tsx';
+import { PasswordNote } from '../../components/PasswordNote.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/files/downloadFile.ts';
 import { isInFrame } from '../../core/hosting/sandboxedFrame.ts';
@@ -63,6 +66,7 @@ export function DocumentExport({ content, title = content.title }: DocumentExpor
         )}
         <Button onClick={save}>{texts.saveFile}</Button>
       </div>
+      {!isSubmission && <PasswordsOfChallenges assignment={content} />}
       {hasSaved && isInFrame() && <FileText content={content} />}
       {place === 'private' && pageUrl === undefined && <p className={styles.note}>{share.privateUrl}</p>}
       {!fragment.ok && pageUrl !== undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
@@ -75,6 +79,15 @@ export function DocumentExport({ content, title = content.title }: DocumentExpor
       )}
     </>
   );
+}
+
+/** Attempts depend on the passwords of a challenge's start, so those that an earlier release has left in it cannot be replaced. */
+function PasswordsOfChallenges({ assignment: { items } }: { readonly assignment: Assignment }) {
+  const exports = useMemo(
+    () => items.flatMap((item) => (item.type === 'challenge' ? replaceHiddenPasswords(runWithChallenge(item.challenge)) : [])),
+    [items],
+  );
+  return <PasswordNote exports={exports} className={styles.warning} />;
 }
 
 /** The file as text to copy, for a frame that blocks downloads. */
