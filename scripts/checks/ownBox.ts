@@ -15,7 +15,6 @@ const LAYOUTS = [
   'core/theme/',
   'core/size/useWindowSize',
   'features/imageExport/ExportLayout',
-  'features/imageExport/StopLayout',
   'pages/embed/',
   'pages/live/',
 ];

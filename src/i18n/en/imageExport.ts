@@ -9,6 +9,7 @@ export const imageExport = {
     legend: (newest: number) => `Log indexes (1 to ${newest})`,
     from: 'From',
     to: 'To',
+    automatic: 'auto',
     outside: (newest: number) => `Enter whole numbers from 1 to ${newest}.`,
     reversed: 'The first index is greater than the last.',
     tooMany: (max: number) => `An image holds at most ${max} indexes.`,

@@ -10,6 +10,7 @@ export const imageExport: typeof english = {
     legend: (newest) => `日志索引范围（1–${newest}）`,
     from: '从',
     to: '到',
+    automatic: '自动',
     outside: (newest) => `请输入 1 到 ${newest} 之间的整数。`,
     reversed: '起始索引不能大于结束索引。',
     tooMany: (most) => `一张图片最多包含 ${most} 个索引。`,

@@ -25,8 +25,7 @@ import { ActivityBanners } from './ActivityViews.tsx';
 import { EventAnnouncements } from './EventAnnouncements.tsx';
 import { FileDropTarget } from './files/FileDropTarget.tsx';
 import { openUserFiles } from './files/openUserFiles.ts';
-import { Sidebar } from './layouts/desktop/Sidebar.tsx';
-import { PageText } from './layouts/parts/texts.tsx';
+import { DesktopColumns } from './layouts/desktop/DesktopLayout.tsx';
 import { Workspace } from './layouts/Workspace.tsx';
 import { Overlays } from './Overlays.tsx';
 import { LessonEditorSlot } from './overlayTable.tsx';
@@ -34,7 +33,7 @@ import { PageSummary } from './summary/PageSummary.tsx';
 import { readUrlParams } from './urlParams.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
 
-const SLOTS: Slots = { PageText, Sidebar, loadMenus: () => import('./commands/menuItems.ts'), openFiles: openUserFiles };
+export const SLOTS: Slots = { DesktopColumns, loadMenus: () => import('./commands/menuItems.ts'), openFiles: openUserFiles };
 
 /** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) => module.domAnimation);

@@ -1,4 +1,4 @@
-/** Passes the arrangement's disclosure to the regions. An exported image and a comparison inherit it. */
+/** Passes the arrangement's disclosure to the regions. A comparison inherits it. */
 
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
 import { type Timeline, timelineUntil } from '../../view/index.ts';

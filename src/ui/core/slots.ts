@@ -2,7 +2,6 @@
 import { type ComponentType, createContext, useContext } from 'react';
 import type { Language, Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
-import type { DesktopLayout } from './arrangement/desktopLayout.ts';
 import type { MenuItem } from './menuItem.ts';
 
 export type MenuId = 'cluster' | 'teach' | 'runs' | 'speed' | 'view';
@@ -13,10 +12,8 @@ export type MenuItemsOf = (
 ) => readonly MenuItem[];
 
 export interface Slots {
-  /** The task and the headline across the window, for an exported image. */
-  readonly PageText: ComponentType;
-  /** The desktop's right column, for an exported image. */
-  readonly Sidebar: ComponentType<{ readonly layout: DesktopLayout }>;
+  /** The desktop's columns of the cluster and its data, for an exported image. */
+  readonly DesktopColumns: ComponentType<{ readonly hasHeadline: boolean }>;
   /** Lazy-loads the items of the top bar's menus. */
   loadMenus(): Promise<{ readonly menuItemsOf: MenuItemsOf }>;
   /** Opens runs, snapshots, assignments or submissions. */
@@ -24,8 +21,7 @@ export interface Slots {
 }
 
 export const SlotsContext = createContext<Slots>({
-  PageText: () => undefined,
-  Sidebar: () => undefined,
+  DesktopColumns: () => undefined,
   loadMenus: async () => ({ menuItemsOf: () => [] }),
   openFiles: async () => undefined,
 });

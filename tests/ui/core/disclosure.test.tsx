@@ -12,20 +12,22 @@ import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { loadDrill, playingChallenge } from '../../../src/lessons/index.ts';
 import { freshScenario } from '../../../src/sim/index.ts';
-import { App } from '../../../src/ui/app/App.tsx';
+import { App, SLOTS } from '../../../src/ui/app/App.tsx';
 import { menuItemsOf } from '../../../src/ui/app/commands/menuItems.ts';
 import { paletteEntries } from '../../../src/ui/app/commands/paletteEntries.ts';
-import { AppProvider, type AppServices, createAppServices } from '../../../src/ui/core/appContext.tsx';
+import { AppProvider, type AppServices } from '../../../src/ui/core/appContext.tsx';
 import type { Disclosure } from '../../../src/ui/core/arrangement/disclose.ts';
 import { disclosureOf, PageDisclosure, revealChallenge } from '../../../src/ui/core/disclosureContext.tsx';
 import { useAfterFirstPaint } from '../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { isComponentLoading } from '../../../src/ui/core/lazy/lazyComponent.tsx';
 import { hasPendingQuery } from '../../../src/ui/core/playhead/useHistoryQuery.ts';
+import { SlotsContext } from '../../../src/ui/core/slots.ts';
 import type { Activity } from '../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { PANELS, TIME_VIEWS } from '../../../src/ui/core/views/viewIds.ts';
 import { ExportLayout } from '../../../src/ui/features/imageExport/ExportLayout.tsx';
-import { freezeRun } from '../../../src/ui/features/imageExport/freezeRun.ts';
+import { createImageApp, freezePage } from '../../../src/ui/features/imageExport/freezePage.ts';
+import { arrangeImage } from '../../../src/ui/features/imageExport/imageArrangement.ts';
 import { challengeSessionOf } from '../../../src/ui/learn/challenge/challengeSession.ts';
 import { loadLessonPlayer } from '../../../src/ui/learn/lessons/openLesson.ts';
 import { Changes } from '../../../src/ui/regions/changes/Changes.tsx';
@@ -221,8 +223,8 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
         <PageDisclosure>{content}</PageDisclosure>
       </AppProvider>,
     )();
-  const frozen = freezeRun(runOf(app), false);
-  const imageApp = { ...createAppServices(app.root, createSettings(undefined), frozen, () => frozen), tokens: app.tokens };
+  const frozen = freezePage(app);
+  const imageApp = createImageApp(frozen, arrangeImage(frozen, 'whole'), app.root, createSettings(undefined));
   const context = { app, language: 'en', messages: ENGLISH } as const;
   const consoles = consolesOf(app).getState();
   async function complete(line: string): Promise<string> {
@@ -253,8 +255,10 @@ async function readSurfaces(app: AppServices): Promise<Record<string, string>> {
     menus: JSON.stringify(menuItemsOf('runs', context)),
     search: JSON.stringify(paletteEntries(context, [])),
     image: await alone(
-      <AppProvider app={imageApp}>
-        <ExportLayout layout="whole" range={{ first: 1, last: 5 }} />
+      <AppProvider app={{ ...imageApp, tokens: app.tokens }}>
+        <SlotsContext value={SLOTS}>
+          <ExportLayout layout="whole" />
+        </SlotsContext>
       </AppProvider>,
     ),
   };

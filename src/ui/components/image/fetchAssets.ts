@@ -13,12 +13,22 @@ export async function fetchAsset(url: string): Promise<Response> {
   return response;
 }
 
-/** Skips fonts that fail to load. The image then falls back to an installed font. */
+/** Waits until each of the page's fonts has loaded or failed. */
+export function loadedFaces(): Promise<readonly FontFace[]> {
+  return fulfilled([...document.fonts].map((face) => face.loaded));
+}
+
+/** Fetches the fonts in which the page measures and draws text. Without one, the image falls back to an installed font. */
 export async function fetchFonts(): Promise<readonly FetchedFont[]> {
-  const fonts = WEB_FONTS.map(async (font) => ({
+  const faces = await loadedFaces();
+  const fonts = WEB_FONTS.filter(({ family }) => faces.some((face) => face.family.includes(family))).map(async (font) => ({
     ...font,
     octets: new Uint8Array(await (await fetchAsset(font.url)).arrayBuffer()),
   }));
-  const outcomes = await Promise.allSettled(fonts);
+  return fulfilled(fonts);
+}
+
+async function fulfilled<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> {
+  const outcomes = await Promise.allSettled(promises);
   return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
 }

@@ -9,6 +9,7 @@ export function rasterize(canvas: HTMLCanvasElement, { width, height, background
   const context = canvas.getContext('2d');
   if (context === null) return;
   context.scale(scale, scale);
+  context.textRendering = 'geometricPrecision';
   context.fillStyle = cssColour(background);
   context.fillRect(0, 0, width, height);
   for (const part of parts) draw(context, part);

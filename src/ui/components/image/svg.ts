@@ -42,7 +42,7 @@ export function toSvg(
   }
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${outputWidth}" height="${Math.round((height / width) * outputWidth)}" viewBox="0 0 ${formatPx(width)} ${formatPx(height)}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${outputWidth}" height="${Math.round((height / width) * outputWidth)}" viewBox="0 0 ${formatPx(width)} ${formatPx(height)}" text-rendering="geometricPrecision" role="img">`,
     `<title>${escapeText(title)}</title>`,
     ...(style.length === 0 ? [] : [`<style>${style.join('')}</style>`]),
     `<rect width="${formatPx(width)}" height="${formatPx(height)}"${paint('fill', background)}/>`,

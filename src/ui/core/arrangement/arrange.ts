@@ -1,4 +1,5 @@
 /** Derives what the page shows from what the user has opened, what the activity requests, and the window. Pure. */
+import type { IndexRange } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { type Drawn, drawnIn, isSimplified, labelsMessages, type ViewMode } from '../views/drawnParts.ts';
 import { type Subject, type SubjectRegion, viewOfSubject } from '../views/subject.ts';
@@ -20,7 +21,7 @@ import type { ViewRequest } from './requests.ts';
 
 /** The window, and the facts about the run that take room in it. */
 export interface Surroundings
-  extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeNeeds'> {
+  extends Pick<LayoutInput, 'width' | 'height' | 'isPresentationMode' | 'text' | 'memberCount' | 'storeNeeds' | 'isImage'> {
   readonly isPhone: boolean;
   /** An embed has no panels or tabs. */
   readonly isEmbedded: boolean;
@@ -65,6 +66,10 @@ export interface Arrangement
     Pick<Surroundings, 'isPhone' | 'isEmbedded' | 'isProjected' | 'disclosure' | 'notes'> {
   /** There is a text that is too long for the headline. */
   readonly hasTask: boolean;
+  /** It is that of an exported image, which has no controls and no console. */
+  readonly isImage: boolean;
+  /** The user has asked for exactly these indexes in that image. */
+  readonly logRange?: IndexRange | undefined;
   readonly maxPanels: number;
   /** The region that the activity has opened, even if the user has chosen another tab since. */
   readonly requested: SubjectRegion | undefined;
@@ -114,6 +119,7 @@ export function arrange(state: OpenedState, requests: readonly ViewRequest[], su
     requested: screen.region,
     isIsolated: screen.isIsolated,
     hasTask: surroundings.text !== undefined,
+    isImage: surroundings.isImage === true,
     isProjected: surroundings.isProjected,
     isPhone,
     isEmbedded,

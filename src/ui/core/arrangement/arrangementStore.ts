@@ -23,10 +23,14 @@ import { NO_CONSOLE_CHOICE, NOTHING_OPENED, type OpenedState } from './opened.ts
 import { followRequests, type OpenedAction, reduce, replaceCluster } from './reducer.ts';
 import { type RequestInput, requestsOf, type ViewRequest } from './requests.ts';
 
+export type ArrangementInputs = RequestInput & Surroundings;
+
 export interface ArrangementStore extends Pick<StoreApi<Arrangement>, 'getState' | 'subscribe'> {
   dispatch(action: OpenedAction): void;
   /** The open views and panels and the selection, which the action `restore` takes. */
   opened(): OpenedState;
+  /** The other inputs, which an exported image arranges for its own size. */
+  inputs(): ArrangementInputs;
   /** Reads the inputs again. With `isResize`, it also measures the window. */
   refresh(isResize?: boolean): void;
 }
@@ -102,6 +106,7 @@ export function createArrangement(
     subscribe: store.subscribe,
     refresh,
     opened: () => state,
+    inputs: () => inputs,
     dispatch(action) {
       const before = state.own;
       publish(reduce(state, action, store.getState(), requests));
@@ -123,7 +128,7 @@ function changedFields(before: object, after: object): object {
   return Object.fromEntries(changed);
 }
 
-function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): RequestInput & Surroundings {
+function readInputs(sources: Sources, size: WindowSize, isEmbedded: boolean): ArrangementInputs {
   const { run, activity, isInAssignment, clusterKey } = sources.runs.getState();
   const { lessonView, tutorialSubject, editedAnnotation, showsRecovery, answered, revealedClusterKey } =
     sources.pageState.getState();

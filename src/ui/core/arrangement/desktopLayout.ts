@@ -7,6 +7,8 @@ export interface LayoutInput {
   readonly width: number;
   readonly height: number;
   readonly isPresentationMode: boolean;
+  /** An exported image has no console. */
+  readonly isImage?: boolean;
   /** A text that is too long for the headline. `task`: of a lesson, a challenge, a question or a recovery. */
   readonly text: 'task' | 'editor' | undefined;
   readonly drawn: Drawn;
@@ -120,7 +122,7 @@ export function chooseLayout(input: LayoutInput): DesktopLayout {
   function chooseColumn(): DesktopLayout['column'] {
     if (maximized === 'stage') return undefined;
     if (panels === 'instead') return 'panel';
-    if (!hasView) return hasConsole ? 'console' : undefined;
+    if (!hasView) return hasConsole && !input.isImage ? 'console' : undefined;
     if (view === 'store' && input.memberCount === 1 && !drawn.clients && !drawn.prompt) return 'largeStore';
     return view === 'log' && isLogAlone && !hasConsole && !panel ? 'largeLog' : view;
   }

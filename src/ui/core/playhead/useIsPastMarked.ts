@@ -6,7 +6,7 @@ import { useActivity, useArrangement, useRunState } from '../hooks.ts';
  * with notes until its reader acts.
  */
 export function useIsPastMarked(): boolean {
-  const isFreePlay = useArrangement((shown) => shown.isFreePlay && !shown.isEmbedded);
+  const isFreePlay = useArrangement((shown) => shown.isFreePlay && !shown.isEmbedded && !shown.isImage);
   const isOwnRun = useActivity(({ type }) => type === 'free' || type === 'scene' || type === 'guided');
   const hasRewound = useRunState(
     ({ atLive, annotations, hasUserAction }) => !atLive && (annotations.marks.length === 0 || hasUserAction === true),

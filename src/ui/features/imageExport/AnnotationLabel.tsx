@@ -1,7 +1,7 @@
 /** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
 
-import { useArrangement, useLanguage } from '../../core/hooks.ts';
-import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { useActivity, useArrangement, useLanguage } from '../../core/hooks.ts';
+import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './ExportLayout.module.css';
 
 /** Maximum characters of the label when the image also shows the full text. */
@@ -10,7 +10,9 @@ const MAX_BRIEF_LENGTH = 48;
 /** @param trailingMargin the fraction of the timeline's width that lies after the playhead */
 export function AnnotationLabel({ brief, trailingMargin }: { readonly brief: boolean; readonly trailingMargin: number }) {
   const language = useLanguage();
-  const texts = useArrangement(({ notes }) => notes).map(({ text }) => localize(language, text));
+  // Only a lesson's texts have markup.
+  const textOf = useActivity(({ type }) => type === 'lesson') ? plainText : localize;
+  const texts = useArrangement(({ notes }) => notes).map(({ text }) => textOf(language, text));
   if (texts.length === 0) return undefined;
   const text = texts.join('\n');
   return (

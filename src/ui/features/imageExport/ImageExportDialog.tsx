@@ -11,16 +11,14 @@ import { type ImageType, toImageFile } from '../../components/image/imageFile.ts
 import { rasterize } from '../../components/image/png.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { isViewShown } from '../../core/arrangement/arrange.ts';
-import { DisclosureContext, useDisclosure } from '../../core/disclosureContext.tsx';
 import { downloadBlob } from '../../core/files/downloadFile.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useLanguage, useRun } from '../../core/hooks.ts';
+import { useLanguage } from '../../core/hooks.ts';
 import { usePixelRatio, useRestoredContexts } from '../../core/size/useCanvasSize.ts';
-import { DrawnContext } from '../../core/views/drawnContext.ts';
-import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
-import { freezeRun } from './freezeRun.ts';
+import { freezePage } from './freezePage.ts';
 import styles from './ImageExportDialog.module.css';
-import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
+import { arrangeImage, IMAGE_LAYOUTS, type ImageLayout } from './imageArrangement.ts';
+import { lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
 import { RangeFields, type RangeText } from './RangeFields.tsx';
 
@@ -33,30 +31,21 @@ export function ImageExportDialog() {
   const messages = allMessages.imageExport;
   const title = allMessages.persistence.exportImage;
   const app = useApp();
-  const run = useRun();
-  const [frozenRun] = useState(() => freezeRun(run, app.runs.getState().activity.type === 'lesson'));
-  const [shown] = useState(app.pageState.getState());
-  const [disclosure] = useState(useDisclosure());
-  const [arranged] = useState(app.arrangement.getState());
-  const { drawn } = arranged;
-  const { lessonStop, showsProgress } = shown;
-  // An image has no console, so a stop's log gets its room.
-  const [stopDrawn] = useState(() => {
-    const { prompt: _prompt, ...parts } = drawn;
-    return parts;
-  });
+  const [page] = useState(() => freezePage(app));
+  const { lessonStop, showsProgress } = page.pageState;
   const language = useLanguage();
-  const pageLayout = isViewShown(arranged, 'store') ? 'store' : 'whole';
+  const pageLayout = isViewShown(app.arrangement.getState(), 'store') ? 'store' : 'whole';
   const [layout, setLayout] = useState<ImageLayout>(lessonStop ? 'stop' : pageLayout);
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [captured, setCaptured] = useState<{ readonly options: string; readonly displayList: DisplayList | undefined }>();
   const displayList = captured?.displayList;
-  const [typedRange, setTypedRange] = useState<RangeText>();
-  const hasLog = (layout === 'whole' && drawn.log) || layout === 'log';
-  const newest = lastExportable(frozenRun.frame(), showsProgress);
-  const initialRange = defaultRange(frozenRun.frame(), allMessages, layout === 'log' ? 'log' : 'whole', showsProgress);
-  const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : initialRange;
+  const [typedRange, setTypedRange] = useState<RangeText>({ from: '', to: '' });
+  const { view, drawn } = arrangeImage(page, layout);
+  const hasLog = layout === 'log' || (layout === 'whole' && view === 'log' && drawn.log === true);
+  const newest = lastExportable(page.run.frame(), showsProgress);
+  const hasRange = hasLog && typedRange.from + typedRange.to !== '';
+  const range = hasRange ? parseRange(typedRange.from, typedRange.to, newest) : undefined;
   const rangeErrors = {
     outside: messages.range.outside(newest),
     reversed: messages.range.reversed,
@@ -76,20 +65,15 @@ export function ImageExportDialog() {
         <Preview displayList={displayList} />
       )}
       {isValid && (
-        <DrawnContext value={layout === 'stop' ? stopDrawn : drawn}>
-          <DisclosureContext value={disclosure}>
-            <OffscreenFrame
-              key={options}
-              run={frozenRun}
-              shown={shown}
-              layout={layout}
-              range={range}
-              theme={theme}
-              language={language}
-              onCaptured={(displayList) => setCaptured({ options, displayList })}
-            />
-          </DisclosureContext>
-        </DrawnContext>
+        <OffscreenFrame
+          key={options}
+          page={page}
+          layout={layout}
+          arranged={arrangeImage(page, layout, range)}
+          theme={theme}
+          language={language}
+          onCaptured={(displayList) => setCaptured({ options, displayList })}
+        />
       )}
       <div className={styles.choices}>
         <RadioGroup
@@ -115,7 +99,7 @@ export function ImageExportDialog() {
         />
         {hasLog && (
           <RangeFields
-            text={typedRange ?? { from: String(initialRange.first), to: String(initialRange.last) }}
+            text={typedRange}
             newest={newest}
             error={isValid ? undefined : rangeErrors[range]}
             onChange={setTypedRange}
@@ -127,7 +111,7 @@ export function ImageExportDialog() {
           displayList={displayList}
           isStale={captured?.options !== options}
           outputWidth={outputWidth}
-          name={`${layout}-${timeForFileName(frozenRun.playhead())}`}
+          name={`${layout}-${timeForFileName(page.run.playhead())}`}
         />
       )}
       <FrameDownloadNote />

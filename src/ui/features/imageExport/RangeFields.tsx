@@ -5,7 +5,7 @@ import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './ImageExportDialog.module.css';
 
-/** The fields as typed. */
+/** The fields as typed. While both are empty, the log chooses its indexes as on the page. */
 export interface RangeText {
   readonly from: string;
   readonly to: string;
@@ -32,6 +32,7 @@ export function RangeFields({ text, newest, error, onChange }: RangeFieldsProps)
             className={styles.index}
             inputMode="numeric"
             value={text[end]}
+            placeholder={messages.automatic}
             aria-invalid={error !== undefined}
             aria-describedby={errorId}
             onChange={(event) => onChange({ ...text, [end]: event.target.value })}

@@ -8,9 +8,15 @@ import type { LessonStop } from '../../core/stores/pageState.ts';
 import { localize, plainText } from '../../regions/annotations/annotationHelpers.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { MarkedText } from '../../regions/annotations/MarkedText.tsx';
-import styles from './StopLayout.module.css';
+import styles from './StopCaption.module.css';
 
-export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonStop }) {
+interface StopCaptionProps {
+  readonly stop: LessonStop;
+  /** The picture does not mark what the text names, as in a challenge. */
+  readonly isUnmarked?: boolean;
+}
+
+export function StopCaption({ stop: { type, mark }, isUnmarked = type === 'explain' }: StopCaptionProps) {
   const language = useLanguage();
   // A proposed command is a button, which an image would hide.
   const markup = (text: typeof mark.text, Text = MarkedText) => (
@@ -29,7 +35,7 @@ export function StopCaption({ stop: { type, mark } }: { readonly stop: LessonSto
           .map((answer) => ({ ...answer, why: localize(language, answer.why) && markup(answer.why) }));
   return (
     <header className={styles.caption} data-step={type}>
-      <h2>{markup(mark.text, type === 'explain' ? InlineMarkup : MarkedText)}</h2>
+      <h2>{markup(mark.text, isUnmarked ? InlineMarkup : MarkedText)}</h2>
       {listed.length > 0 && <AnswerList answers={listed} />}
     </header>
   );

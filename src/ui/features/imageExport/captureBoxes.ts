@@ -3,38 +3,51 @@ import { boxPath, type DisplayItem, formatPx, IDENTITY, parseColour, type ShapeI
 import type { Rect } from '../../regions/stage/geometry/primitives.ts';
 
 export function captureBoxes(element: Element, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
-  const box = element.getBoundingClientRect();
-  const drawn = [...backgroundOf(box, style, opacity), ...borderOf(box, style, opacity)];
+  const drawn = shapesOf(element.getBoundingClientRect(), style, opacity);
   for (const pseudo of ['::before', '::after'] as const) {
     const pseudoStyle = getComputedStyle(element, pseudo);
     if (pseudoStyle.content === 'none' || pseudoStyle.content === 'normal' || pseudoStyle.display === 'none') continue;
-    const rect = pseudoElementRect(pseudo, pseudoStyle, box, style, element);
-    drawn.push(...backgroundOf(rect, pseudoStyle, opacity), ...borderOf(rect, pseudoStyle, opacity));
+    drawn.push(...shapesOf(pseudoElementRect(element, pseudo, pseudoStyle), pseudoStyle, opacity));
   }
   return drawn;
 }
 
-/** Estimates a pseudo-element's position from its size and its parent's layout, because the DOM has no API for it. */
-function pseudoElementRect(
-  pseudo: string,
-  pseudoStyle: CSSStyleDeclaration,
-  box: Rect,
-  parentStyle: CSSStyleDeclaration,
-  parent: Element,
-): Rect {
-  const px = (value: string) => Number.parseFloat(value) || 0;
-  const width = px(pseudoStyle.width);
-  const height = px(pseudoStyle.height);
-  const inner = { x: box.x + px(parentStyle.borderLeftWidth), y: box.y + px(parentStyle.borderTopWidth) };
-  if (pseudoStyle.position === 'absolute')
-    return { x: inner.x + px(pseudoStyle.left), y: inner.y + px(pseudoStyle.top), width, height };
-  const middle = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2 };
-  if (parentStyle.display.includes('grid')) return { ...middle, width, height };
-  if (pseudo === '::before')
-    return { x: inner.x + px(pseudoStyle.marginLeft), y: inner.y + px(pseudoStyle.marginTop), width, height };
-  const text = parent.ownerDocument.createRange();
-  text.selectNodeContents(parent);
-  return { x: text.getBoundingClientRect().right + px(pseudoStyle.marginLeft), y: middle.y, width, height };
+function shapesOf(box: Rect, style: CSSStyleDeclaration, opacity: number): DisplayItem[] {
+  const inset = style.backgroundClip === 'padding-box' ? Number.parseFloat(style.borderTopWidth) : 0;
+  const filled = { x: box.x + inset, y: box.y + inset, width: box.width - 2 * inset, height: box.height - 2 * inset };
+  return [...backgroundOf(filled, style, opacity), ...borderOf(box, style, opacity), ...ringsOf(box, style, opacity)];
+}
+
+/** The DOM cannot measure a pseudo-element, so an element with the same style takes its place for a moment. */
+function pseudoElementRect(parent: Element, pseudo: '::before' | '::after', style: CSSStyleDeclaration): Rect {
+  const standIn = parent.ownerDocument.createElement('span');
+  for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
+  parent.setAttribute('data-measured', pseudo);
+  parent.insertBefore(standIn, pseudo === '::before' ? parent.firstChild : null);
+  const rect = standIn.getBoundingClientRect();
+  standIn.remove();
+  parent.removeAttribute('data-measured');
+  return rect;
+}
+
+/** Converts an outline, as of a marked cell, and a shadow that has only a spread, as of the current phase. */
+function ringsOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
+  function ring(cssColour: string, width: number, offset: number): readonly DisplayItem[] {
+    const colour = parseColour(cssColour, opacity);
+    if (colour === undefined || width === 0) return [];
+    const stroke = { colour, width, dash: [], cap: 'butt', join: 'miter' } as const;
+    return [{ type: 'shape', d: insetPath(box, style, -offset - width / 2), matrix: IDENTITY, fill: undefined, stroke }];
+  }
+  const [, shadowColour = '', spread = 0, isInset] = /^(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px( inset)?$/.exec(style.boxShadow) ?? [];
+  const outlineWidth = style.outlineStyle === 'none' ? 0 : Number.parseFloat(style.outlineWidth) || 0;
+  return [
+    ...ring(shadowColour, Number(spread), isInset ? -spread : 0),
+    ...ring(style.outlineColor, outlineWidth, Number.parseFloat(style.outlineOffset)),
+  ];
+}
+
+function insetPath(box: Rect, style: CSSStyleDeclaration, inset: number): string {
+  return boxPath(box.x + inset, box.y + inset, box.width - 2 * inset, box.height - 2 * inset, radiiOf(style, box, inset));
 }
 
 function backgroundOf(box: Rect, style: CSSStyleDeclaration, opacity: number): readonly DisplayItem[] {
@@ -89,10 +102,7 @@ function borderOf(box: Rect, style: CSSStyleDeclaration, opacity: number): reado
     const stroke = { colour: side.colour, width: side.width, dash, cap, join: 'miter' } as const;
     return [{ type: 'shape', d, matrix: IDENTITY, fill: undefined, stroke }];
   };
-  if (isUniform && first !== undefined) {
-    const half = first.width / 2;
-    return line(boxPath(x + half, y + half, width - first.width, height - first.width, radiiOf(style, box, half)), first);
-  }
+  if (isUniform && first !== undefined) return line(insetPath(box, style, first.width / 2), first);
   return sides.flatMap((side, i) => {
     const half = side.width / 2;
     const [left, top, right, bottom] = [x + half, y + half, x + width - half, y + height - half].map(formatPx);

@@ -1,16 +1,16 @@
 /** Walks a rendered DOM tree and converts it to a display list. Supports only the CSS that the page uses. */
 
 import type { CanvasRecorder } from '../../components/image/canvasRecorder.ts';
-import { boxPath, type DisplayItem, IDENTITY, multiply } from '../../components/image/displayList.ts';
+import { type DisplayItem, multiply } from '../../components/image/displayList.ts';
 import { captureBoxes } from './captureBoxes.ts';
 import { captureSvgShape } from './captureSvgShapes.ts';
-import { captureHtmlText, captureSvgText } from './captureText.ts';
+import { captureHtmlText, captureSvgText, type TextMeasurer } from './captureText.ts';
+import { clipTo } from './clipTo.ts';
 
 export interface CaptureContext {
   /** The recorded drawing calls of each canvas element. */
   readonly recorders: WeakMap<Element, CanvasRecorder>;
-  /** A real canvas context, used to measure text. */
-  readonly measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>;
+  readonly measure: TextMeasurer;
 }
 
 /** @returns the items in viewport px, back to front */
@@ -40,12 +40,14 @@ function visit(element: Element, parentOpacity: number, into: DisplayItem[], con
   if (isVisible) into.push(...captureBoxes(element, style, opacity));
   const recorder = context.recorders.get(element);
   if (recorder !== undefined && isVisible) into.push(...canvasOf(element as HTMLCanvasElement, recorder, opacity));
-  const inside = needsClip(element, style) ? clipTo(element, into) : into;
+  const isClipped = needsClip(element, style);
+  const inside = isClipped ? [] : into;
   for (const child of childrenInPaintOrder(element)) {
     if (child.nodeType === Node.TEXT_NODE) {
       if (isVisible) inside.push(...captureHtmlText(child as Text, style, opacity, context.measure));
     } else visit(child as Element, opacity, inside, context);
   }
+  if (isClipped) into.push(clipTo(element.getBoundingClientRect(), inside, context.measure));
 }
 
 function isGeometry(element: Element): element is SVGGeometryElement {
@@ -68,15 +70,11 @@ function childrenInPaintOrder(element: Element): readonly (Element | ChildNode)[
 
 /** Clips only if the content really overflows, because most programs handle images without clip paths better. */
 function needsClip(element: Element, { overflowX, overflowY }: CSSStyleDeclaration): boolean {
-  if (overflowX === 'visible' && overflowY === 'visible') return false;
-  return element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 1;
+  return (overflowX !== 'visible' || overflowY !== 'visible') && overflows(element);
 }
 
-function clipTo(element: Element, into: DisplayItem[]): DisplayItem[] {
-  const { x, y, width, height } = element.getBoundingClientRect();
-  const parts: DisplayItem[] = [];
-  into.push({ type: 'clipped', d: boxPath(x, y, width, height), matrix: IDENTITY, parts });
-  return parts;
+export function overflows(element: Element): boolean {
+  return element.scrollWidth > element.clientWidth + 1 || element.scrollHeight > element.clientHeight + 1;
 }
 
 /** Maps a canvas's recorded items from canvas pixels, which may be denser, to viewport px. */

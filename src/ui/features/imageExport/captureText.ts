@@ -11,6 +11,9 @@ import {
 } from '../../components/image/displayList.ts';
 import { matrixOf, strokeOf } from './captureSvgShapes.ts';
 
+/** A real canvas context, used to measure text. */
+export type TextMeasurer = Pick<CanvasRenderingContext2D, 'font' | 'measureText'>;
+
 /** Stroke width of a text halo in px, half of it on each side. */
 const HALO_WIDTH = 5;
 
@@ -79,7 +82,7 @@ export function captureHtmlText(
   node: Text,
   style: CSSStyleDeclaration,
   opacity: number,
-  measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>,
+  measure: TextMeasurer,
 ): readonly DisplayItem[] {
   const fill = parseColour(style.color, opacity);
   if (fill === undefined || node.data.trim() === '' || isAfterBreak(node)) return [];

@@ -2,7 +2,7 @@
  * Copies the page's styles and fonts into an iframe. The page fetches them, and the iframe gets constructed sheets and font data:
  * under a service worker, Firefox does not match a `srcdoc` iframe's own requests with `'self'` in the Content-Security-Policy.
  */
-import { fetchAsset, fetchFonts } from '../../components/image/fetchAssets.ts';
+import { fetchAsset, fetchFonts, loadedFaces } from '../../components/image/fetchAssets.ts';
 
 export type FrameWindow = Window & typeof globalThis;
 
@@ -20,10 +20,13 @@ export async function copyStyles(view: FrameWindow): Promise<boolean> {
   return true;
 }
 
-/** A system font replaces one that fails to load. */
+/** Gives the iframe exactly the page's fonts, because the page draws the texts that the iframe lays out. */
 export async function copyFonts(view: FrameWindow): Promise<void> {
-  const copies = (await fetchFonts()).map(async ({ family, weight, octets }) => {
-    view.document.fonts.add(await new view.FontFace(family, octets, { weight }).load());
-  });
-  await Promise.allSettled(copies);
+  const fetched = await fetchFonts();
+  for (const face of await loadedFaces()) {
+    const font = fetched.find(({ family }) => face.family.includes(family));
+    const copy = font && new view.FontFace(font.family, font.octets, { weight: font.weight });
+    // A font that cannot be fetched again is shared with the page.
+    view.document.fonts.add(await (copy ?? face).load());
+  }
 }

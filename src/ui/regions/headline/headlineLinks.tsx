@@ -38,7 +38,7 @@ export function WhyButton({ explanation, step }: WhyButtonProps) {
   // During playback, the headline is that of the last published frame.
   const ask = () => app.inspect({ type: 'question', subject, askedAt: run.timedFrame().time });
   return (
-    <button type="button" className={styles.link} title={messages.whyTitle} onClick={ask}>
+    <button type="button" className={styles.link} data-action="why" title={messages.whyTitle} onClick={ask}>
       {messages.why}
     </button>
   );

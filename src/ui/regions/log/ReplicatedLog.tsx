@@ -44,7 +44,7 @@ import { useLogMarks, useRevealedRow } from './useLogMarks.ts';
 
 interface ReplicatedLogProps {
   /** Shows exactly these indexes, without controls, as in an exported image. */
-  readonly range?: IndexRange;
+  readonly range?: IndexRange | undefined;
   /** The type is as large as the width allows. */
   readonly isEnlarged?: boolean;
   /**
@@ -69,13 +69,13 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   const drawn = useDrawn();
   const phone = form === 'touch' || form === 'bare';
   const body = useRef<HTMLDivElement>(null);
-  const [scroll, setScroll] = useState<LogScroll | undefined>(undefined);
+  const [scroll, setScroll] = useKeptState<LogScroll | undefined>('log.scroll', undefined);
   const namedEntries = useNamed('entry');
   const marks = useLogMarks(keepsHeight, givenLength !== undefined);
   // A text or a step that names entries takes the log back from wherever the user has scrolled it.
   useEffect(
     () => setScroll((own) => (namedEntries.length + marks.cells.length > 0 ? undefined : own)),
-    [namedEntries, marks.cells],
+    [namedEntries, marks.cells, setScroll],
   );
   useRevealedRow(body, marks.focusedMember);
   const [isZoomed, setZoomed] = useKeptState('log.isZoomed', false);
@@ -93,7 +93,7 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   const { layout, grid, scale, largeCells, hasBallotWords, end, folded, hidesRelevant, runs, isBusy } = useLogLayout(body, {
     phone,
     range,
-    scroll,
+    scroll: range === undefined ? scroll : undefined,
     isZoomed,
     isEnlarged,
     givenLength,
@@ -177,7 +177,7 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
     setActive({ member: holder?.ordinal ?? 1, index });
     setScroll({ edge: 'first', index });
     setZoomed(true);
-  }, [revealsEntry, selected, arrangement, run, setZoomed]);
+  }, [revealsEntry, selected, arrangement, run, setScroll, setZoomed]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
   useEffect(() => setTip(undefined), [boundaryAfter(columns, layout)]);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { freshScenario, SECOND } from '../../../../src/sim/index.ts';
 import { loadFaultCommand } from '../../../../src/ui/core/run/faultCommand.ts';
-import { defaultRange, logWidth } from '../../../../src/ui/features/imageExport/logRange.ts';
+import { logWidth } from '../../../../src/ui/features/imageExport/logRange.ts';
 import { type LogLayout, layoutLog, ROW_LABEL } from '../../../../src/ui/regions/log/layout.ts';
 import { entriesAt, explain, type Frame, followedRange, relevantRange, startUpEnd } from '../../../../src/view/index.ts';
 import { headlineText } from '../../../view/headlineText.ts';
@@ -14,11 +14,8 @@ const EXPORT_PADDING = 32;
 const boxOf = (width: number) => ({ width, font: 12, label: ROW_LABEL });
 
 function layoutsOf(frame: Frame): Readonly<Record<string, LogLayout>> {
-  const exported = (image: 'whole' | 'log') => {
-    const range = defaultRange(frame, ENGLISH, image);
-    const box = boxOf(logWidth(frame, ENGLISH, image, range) - EXPORT_PADDING);
-    return layoutLog(frame, ENGLISH, box, { range, windowOf: () => range, mode: 'exact' });
-  };
+  const range = followedRange(frame, 19);
+  const exportedBox = boxOf(logWidth(frame, ENGLISH, 12, range) - EXPORT_PADDING);
   const pageOf = (width: number, namesNoop = true) =>
     layoutLog(frame, ENGLISH, boxOf(width), {
       range: relevantRange(frame),
@@ -30,8 +27,7 @@ function layoutsOf(frame: Frame): Readonly<Record<string, LogLayout>> {
     laptop: pageOf(650),
     phone: pageOf(344),
     Simple: pageOf(650, false),
-    'image of the page': exported('whole'),
-    'image of the log': exported('log'),
+    'image of a range': layoutLog(frame, ENGLISH, exportedBox, { range, windowOf: () => range, mode: 'exact' }),
   };
 }
 

@@ -16,8 +16,11 @@ import { Sidebar } from './Sidebar.tsx';
 
 export const DataColumn = memo(function DataColumn() {
   const layout = useArrangement((shown) => shown.desktop);
+  const isImage = useArrangement((shown) => shown.isImage);
   const drawn = useDrawn();
   const hasLanes = layout.column === 'timeline';
+  // An image has a scrubber of its own, across both columns.
+  const hasScrubber = !isImage && (drawn.timeline || hasLanes);
   const hasLog = (layout.column === 'log' || layout.column === 'largeLog') && layout.panels !== 'instead';
   // A stop gives the Store the width that its keys need.
   const isResizable = layout.grid === 'columns' && (drawn.quickActions || !isStoreColumn(layout.column));
@@ -27,10 +30,10 @@ export const DataColumn = memo(function DataColumn() {
       <div className={styles.regions}>
         {layout.column !== undefined && layout.column !== 'console' && <RegionHeading region={hasLog ? 'log' : 'view'} />}
         <ErrorBoundary>{layout.column !== undefined && <Sidebar layout={layout} />}</ErrorBoundary>
-        <ConsoleArea />
+        {!isImage && <ConsoleArea />}
       </div>
       {/* The annotations move from the scrubber to the lanes while those are visible. */}
-      <ErrorBoundary>{(drawn.timeline || hasLanes) && <Scrubber hidesAnnotations={hasLanes} />}</ErrorBoundary>
+      <ErrorBoundary>{hasScrubber && <Scrubber hidesAnnotations={hasLanes} />}</ErrorBoundary>
     </div>
   );
 });

@@ -1,7 +1,7 @@
 /**
  * The desktop: the top bar, and the columns of the task, the cluster and its data. The regions are the same elements in every grid.
  */
-import { type CSSProperties, memo } from 'react';
+import { type CSSProperties, memo, type ReactNode } from 'react';
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useActivity, useArrangement, useFrame, useHasChallenge, useIsStarting } from '../../../core/hooks.ts';
@@ -19,6 +19,17 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const isStarting = useIsStarting();
   const maximized = useArrangement((shown) => shown.maximized);
   const isProjected = useArrangement((shown) => shown.isProjected);
+  const isHeadlineInText = useArrangement(({ desktop }) => desktop.text !== undefined && desktop.grid !== 'maximized');
+  return (
+    <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>
+      <ErrorBoundary>{!isProjected && <TopBar />}</ErrorBoundary>
+      <DesktopColumns hasHeadline={!isHeadlineInText} task={<Task hasHeadline={isHeadlineInText} />} />
+    </div>
+  );
+});
+
+/** The grid below the top bar. An exported image draws it too, without the task. */
+export function DesktopColumns({ hasHeadline, task }: { readonly hasHeadline: boolean; readonly task?: ReactNode }) {
   const layout = useArrangement((shown) => shown.desktop);
   const requested = useArrangement((shown) => shown.requested);
   // A note hides the table, but must not change the console's height.
@@ -26,7 +37,6 @@ export const DesktopLayout = memo(function DesktopLayout() {
   const hasGivenLogs = useArrangement(({ givenLength }) => givenLength !== undefined);
   const { quickActions } = useDrawn();
   const memberCount = useFrame(({ members }) => members.length);
-  const isHeadlineInText = layout.text !== undefined && layout.grid !== 'maximized';
   // CSSProperties omits custom properties.
   const style = {
     '--rows': memberCount,
@@ -34,35 +44,32 @@ export const DesktopLayout = memo(function DesktopLayout() {
     '--store-height': `${(layout.storeHeight ?? 0) / REM}rem`,
   } as CSSProperties;
   return (
-    <div className={styles.desktop} data-starting={isStarting} data-maximized={maximized}>
-      <ErrorBoundary>{!isProjected && <TopBar />}</ErrorBoundary>
-      <main
-        className={styles.grid}
-        style={style}
-        data-grid={layout.grid}
-        data-text={layout.text}
-        data-column={layout.column}
-        data-panels={layout.panels}
-        data-fits-answer={layout.fitsAnswer || undefined}
-        data-requested={requested}
-        data-has-table={dataRows > 0 || undefined}
-        data-has-given-logs={hasGivenLogs || undefined}
-        data-single={memberCount === 1 || undefined}
-        data-stop={!quickActions || undefined}
-      >
-        <Task hasHeadline={isHeadlineInText} />
-        <ClusterColumn hasHeadline={!isHeadlineInText} />
-        <DataColumn />
-        {layout.panels === 'beside' && (
-          <div className={styles.panels}>
-            <ResizeHandle region="panels" side="left" />
-            <OpenPanels />
-          </div>
-        )}
-      </main>
-    </div>
+    <main
+      className={styles.grid}
+      style={style}
+      data-grid={layout.grid}
+      data-text={layout.text}
+      data-column={layout.column}
+      data-panels={layout.panels}
+      data-fits-answer={layout.fitsAnswer || undefined}
+      data-requested={requested}
+      data-has-table={dataRows > 0 || undefined}
+      data-has-given-logs={hasGivenLogs || undefined}
+      data-single={memberCount === 1 || undefined}
+      data-stop={!quickActions || undefined}
+    >
+      {task}
+      <ClusterColumn hasHeadline={hasHeadline} />
+      <DataColumn />
+      {layout.panels === 'beside' && (
+        <div className={styles.panels}>
+          <ResizeHandle region="panels" side="left" />
+          <OpenPanels />
+        </div>
+      )}
+    </main>
   );
-});
+}
 
 /**
  * The task has a column of its own, or in a narrow window a row above the other columns. In the column, the editor of a note

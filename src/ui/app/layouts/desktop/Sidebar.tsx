@@ -29,7 +29,8 @@ import styles from './Sidebar.module.css';
 export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
   const { column, panels } = layout;
   const drawn = useDrawn();
-  const hasTabs = drawn.prompt && (drawn.log || drawn.panels || column !== 'console');
+  const isImage = useArrangement((shown) => shown.isImage);
+  const hasTabs = !isImage && drawn.prompt && (drawn.log || drawn.panels || column !== 'console');
   const [tools, setTools] = useState<HTMLElement | null>(null);
   const slot = hasTabs ? tools : undefined;
   const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
@@ -65,6 +66,7 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
   const isStepping = useIsStepping();
   const isUnguided = useArrangement((shown) => shown.isUnguided);
   const givenLength = useArrangement((shown) => shown.givenLength);
+  const range = useArrangement((shown) => shown.logRange);
   const hasRoomToSpare = useArrangement(
     ({ isStop, maximized, desktop }) => desktop.column === 'largeLog' || maximized === 'view' || (isStop && !isEnlarged),
   );
@@ -77,6 +79,7 @@ const LogView = memo(function LogView({ isEnlarged }: { readonly isEnlarged: boo
       data-tall={showsProgress || (isStepping && !hasPanelBelow) || undefined}
     >
       <ReplicatedLog
+        range={range}
         isEnlarged={isEnlarged}
         form={hasRoomToSpare || givenLength !== undefined ? undefined : 'compact'}
         isFreePlay={isUnguided}

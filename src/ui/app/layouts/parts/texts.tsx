@@ -116,10 +116,11 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
   const isStarting = useIsStarting();
   const hasFailed = useRunState(({ phase }) => phase === 'failed');
   const isProjected = useArrangement((shown) => shown.isProjected);
+  const isImage = useArrangement((shown) => shown.isImage);
   const hasChallenge = useHasChallenge();
   const { quickActions = false } = useDrawn();
   const isReplaced = useHasQuestion() || isEditing || (isStarting && hasFailed);
-  const hasActions = quickActions && !isReplaced && !hasFailed && (!isProjected || hasChallenge);
+  const hasActions = quickActions && !isReplaced && !hasFailed && !isImage && (!isProjected || hasChallenge);
   const parts = { hasActions, hasToast: !isProjected };
   if (isReplaced) return { sentences: 'none', ...parts };
   if (!isAtStep || isStarting) return { sentences: 'shown', ...parts };
@@ -128,13 +129,10 @@ export function useHeadlineParts(): Pick<HeadlineProps, 'sentences'> & Readonly<
 
 const ACTIONS_FORMS = { row: 'end', stack: 'start', compact: 'tiles', brief: undefined } as const;
 
-/**
- * The task above the headline, without a toast.
- * @param form omitted: for an exported image, without the quick actions
- */
-export function PageText({ form, hasList = false }: { readonly form?: keyof typeof ACTIONS_FORMS; readonly hasList?: boolean }) {
+/** The task above the headline, without a toast. */
+export function PageText({ form, hasList = false }: { readonly form: keyof typeof ACTIONS_FORMS; readonly hasList?: boolean }) {
   const { sentences, hasActions } = useHeadlineParts();
-  const actionsForm = form && ACTIONS_FORMS[form];
+  const actionsForm = ACTIONS_FORMS[form];
   const actions = hasActions && actionsForm && <QuickActions form={actionsForm} />;
   return (
     <>
@@ -144,7 +142,7 @@ export function PageText({ form, hasList = false }: { readonly form?: keyof type
         </LessonHeader>
         <TaskText isBrief={form === 'brief'} />
       </div>
-      <Headline form={form ?? 'stack'} sentences={sentences} hasActions={Boolean(actions)} actions={actions} hasList={hasList} />
+      <Headline form={form} sentences={sentences} hasActions={Boolean(actions)} actions={actions} hasList={hasList} />
     </>
   );
 }
