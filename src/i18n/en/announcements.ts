@@ -16,6 +16,11 @@ export const announcements = {
   tables: (count: number) => `${count} tables.`,
   readInConsole: 'You can read it in the console output, before the prompt.',
   secondConsole: 'This console is busy. Press Control+Backslash to open a second console.',
+  /** `hasQuorum` is undefined while an exercise hides it. */
+  consolePlace: (client: string, member: string, side: string, hasQuorum: boolean | undefined) =>
+    `${client} at ${member}, on side ${side}${hasQuorum === undefined ? '' : `, which has ${hasQuorum ? 'the' : 'no'} majority`}`,
+  otherConsole: (place: string) => `The other console is ${place}.`,
+  typingIn: (place: string) => `You are typing in ${place}.`,
   queued: (button: string) => `The line is queued behind the running command. Before the prompt is the button “${button}”.`,
   offer: (text: string, button: string) => `${text}Before the prompt is the button “${button}”.`,
 };

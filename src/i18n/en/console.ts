@@ -2,7 +2,8 @@
 export const console = {
   sessions: 'Console sessions',
   /** Accessible names, which tests also query by. */
-  input: (member: string) => `etcdctl, ${member}`,
+  /** `client` is undefined while there is only one console. */
+  input: (member: string, client?: string) => `etcdctl, ${member}${client === undefined ? '' : `, ${client}`}`,
   output: (member: string) => `Console output ${member}`,
   toType: 'to type',
   example: (key: string) => `etcdctl put ${key} blue`,

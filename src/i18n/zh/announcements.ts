@@ -14,6 +14,10 @@ export const announcements: typeof english = {
   tables: (count) => `共 ${count} 张表格。`,
   readInConsole: '完整内容在输入框前面的终端输出里。',
   secondConsole: '这个终端正忙。按 Ctrl+反斜杠可以再开一个终端。',
+  consolePlace: (client, member, side, hasQuorum) =>
+    `${client}，连接 ${member}，位于 ${side} 侧${hasQuorum === undefined ? '' : `，该侧${hasQuorum ? '' : '不'}是多数派`}`,
+  otherConsole: (place) => `另一个终端是${place}。`,
+  typingIn: (place) => `当前输入的终端是${place}。`,
   queued: (button) => `这一行正在排队，要等当前命令结束。输入框前面有“${button}”按钮。`,
   offer: (text, button) => `${text}输入框前面有“${button}”按钮。`,
 };

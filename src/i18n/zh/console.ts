@@ -4,7 +4,7 @@ import { spaced } from './clientName.ts';
 
 export const console: typeof english = {
   sessions: '终端列表',
-  input: (member) => `etcdctl, ${member}`,
+  input: (member, client) => `etcdctl, ${member}${client === undefined ? '' : `，${client}`}`,
   output: (member) => `终端输出 ${member}`,
   toType: '开始输入',
   example: (key) => `etcdctl put ${key} blue`,

@@ -69,7 +69,7 @@ export function CommandLine({
   const isWaitingForPlay = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
   const isClockWaiting = useRunState((state) => state.playing && state.isWaitingForTyping === true);
-  const { active, postponed, panes } = store.getState();
+  const { active, postponed, panes, tabs } = store.getState();
   const note =
     postponed?.client === tab.client
       ? messages.console.postponed
@@ -122,7 +122,7 @@ export function CommandLine({
           key={tab.client}
           editor={editor}
           sign={busy ? '' : `${name} $`}
-          label={messages.console.input(name)}
+          label={messages.console.input(name, tabs.length > 1 ? messages.clientName(tab.client) : undefined)}
           above={open && tab.begun !== '' ? pendingLinesId : undefined}
           placeholder={placeholder()}
           onOpen={keepOpen}

@@ -21,6 +21,7 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { parkFocus } from '../../core/focus/focusOrigin.ts';
 import { useArrangement, useFrame, useRunState, useStageTool } from '../../core/hooks.ts';
 import { opposingSides } from '../../core/run/partitionSides.ts';
+import { useSideAnnouncement } from './announcements/useSideAnnouncement.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
 import { TouchForm } from './prompt/touchForm.ts';
@@ -129,6 +130,7 @@ export function ConsolePane({ form }: ConsolePaneProps) {
   const { roles, outcomes } = useDisclosure();
   const isPartitioned = useFrame((frame) => opposingSides(frame) !== undefined);
   const hasSides = useFrame((frame) => hasSideConsoles(frame, consoles)) && (isTouch ? open : isSplit);
+  useSideAnnouncement(consoles, hasSides && isTyping);
   const offersSides = atLive && isPartitioned && !hasSides && roles;
   const isFirstAlone = panes.length === 1 && current !== undefined && current === tabs[0];
   const offersSecond = !isTouch && atLive && isFirstAlone && isBlocked(current) && current.session.queue.length === 0;

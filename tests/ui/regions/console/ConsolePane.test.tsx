@@ -501,6 +501,22 @@ it.each([
   expect(textsOf('[data-action="side-consoles"]')).toEqual([offer]);
 });
 
+it('after Both sides and after a put, says which side has the majority and which has the focus', { tags: 'long' }, async () => {
+  const announcements = listenToAnnouncer();
+  const lastAboutSides = () => announcements.findLast((text) => text.includes('You are typing'));
+  const focusName = () => document.activeElement?.getAttribute('aria-label');
+  await enter('fault split 1,2,3 | 4,5');
+  await advanceBy(100_000);
+  await act(async () => page.querySelector<HTMLElement>('[data-action="side-consoles"]')?.click());
+  const minority = 'client 1 at n4, on side B, which has no majority';
+  const majority = 'client 2 at n1, on side A, which has the majority';
+  await expect.poll(lastAboutSides).toBe(`The other console is ${majority}. You are typing in ${minority}.`);
+  expect(focusName()).toBe('etcdctl, n4, client 1');
+  await enter('put a 1');
+  await expect.poll(lastAboutSides).toBe(`The other console is ${minority}. You are typing in ${majority}.`);
+  expect(focusName()).toBe('etcdctl, n1, client 2');
+});
+
 const currentOutput = () => textsOf('[role="log"] > [data-kind]:not([data-quiet], [data-diagnostic])');
 
 it('quiets the output of an earlier command, and folds its hint until a click or the arrow keys', { tags: 'long' }, async () => {
