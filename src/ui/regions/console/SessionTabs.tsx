@@ -16,6 +16,9 @@ import { ProgramLabel } from './ProgramLabel.tsx';
 import { useIsTouchForm } from './prompt/touchForm.ts';
 import styles from './SessionTabs.module.css';
 
+/** So much of the active tab's neighbours stays in view, so that a mouse can reach every tab in turn; px. */
+const NEIGHBOUR_WIDTH = 32;
+
 export function SessionTabs(props: SessionTabsProps) {
   const { store, tabs, active, summaries, panel, isOpen, canClose, hasWideToolbar, onFocus, onPick } = props;
   const messages = useMessages().console;
@@ -39,7 +42,12 @@ export function SessionTabs(props: SessionTabsProps) {
     return observeSizes([element, ...element.children], () => {
       const outer = element.getBoundingClientRect();
       const tab = element.querySelector('[data-active]')?.getBoundingClientRect();
-      if (tab !== undefined) element.scrollLeft += Math.min(tab.left - outer.left, Math.max(0, tab.right - outer.right));
+      if (tab === undefined) return;
+      const toShowNeighbours = Math.min(
+        tab.left - NEIGHBOUR_WIDTH - outer.left,
+        Math.max(0, tab.right + NEIGHBOUR_WIDTH - outer.right),
+      );
+      element.scrollLeft += Math.min(tab.left - outer.left, Math.max(toShowNeighbours, tab.right - outer.right));
     });
   }, [active, shown.length]);
   /** The focus follows the tab, which may move to the other pane. */
@@ -58,93 +66,97 @@ export function SessionTabs(props: SessionTabsProps) {
     select(next.client);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
-    <div
-      ref={strip}
-      className={styles.tabs}
-      data-crowded={isCrowded || hasWideToolbar || undefined}
-      data-closed={!isOpen || undefined}
-      onFocus={onFocus}
-    >
-      {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
-      <div role="tablist" aria-label={messages.sessions} aria-owns={shown.map((tab) => `${panel}-${tab.client}`).join(' ')} />
-      {shown.map((tab) => {
-        const summary = summaries[tab.member - 1];
-        const isActive = tab.client === active;
-        const member = summary?.name ?? '';
-        const client = messages.clientAt(clientName(tab.client));
-        const closeLabel = messages.close(client + member);
-        const close = (): void => store.getState().close(tab.client);
-        return (
-          <div
-            key={tab.client}
-            className={styles.tab}
-            data-active={isActive || undefined}
-            data-has-program={hasProgramLabel(tab) || undefined}
-            data-has-side={summary?.side !== undefined || undefined}
-          >
-            <button
-              type="button"
-              role="tab"
-              id={`${panel}-${tab.client}`}
-              className={styles.tabButton}
-              aria-selected={isActive}
-              aria-controls={panel}
-              tabIndex={isActive ? 0 : -1}
-              title={tab.session.running?.line}
-              data-client={tab.client}
-              data-busy={tab.session.running !== undefined || undefined}
-              onClick={(event) => {
-                select(tab.client);
-                if (event.detail > 0) onPick(); // a pointer click also focuses the input
-              }}
-              onKeyDown={onKeyDown}
+    <>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it */}
+      <div
+        ref={strip}
+        className={styles.tabs}
+        data-crowded={isCrowded || hasWideToolbar || undefined}
+        data-has-many={(!isTouch && shown.length > 2) || undefined}
+        data-closed={!isOpen || undefined}
+        onFocus={onFocus}
+      >
+        {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
+        <div role="tablist" aria-label={messages.sessions} aria-owns={shown.map((tab) => `${panel}-${tab.client}`).join(' ')} />
+        {shown.map((tab) => {
+          const summary = summaries[tab.member - 1];
+          const isActive = tab.client === active;
+          const member = summary?.name ?? '';
+          const client = messages.clientAt(clientName(tab.client));
+          const closeLabel = messages.close(client + member);
+          const close = (): void => store.getState().close(tab.client);
+          return (
+            <div
+              key={tab.client}
+              className={styles.tab}
+              data-active={isActive || undefined}
+              data-has-program={hasProgramLabel(tab) || undefined}
+              data-has-side={summary?.side !== undefined || undefined}
             >
-              <span className={styles.name} data-short-client={`#${tab.client} `}>
-                <span className={styles.client}>{client}</span>
-                {member}
-                {summary?.side !== undefined && (
-                  <span className={styles.side}>{isCrowded ? ` ${summary.side}` : messages.onSide(summary.side)}</span>
-                )}
-              </span>
-              {!isActive && <ProgramLabel tab={tab} />}
-              <ClientFaults client={tab.client} />
-              {atLive && tab.session.nextLine > tab.seen && (
-                <span className={styles.unread}>
-                  <span className="visually-hidden">{messages.newOutput}</span>
-                </span>
-              )}
-            </button>
-            {isActive && hasMenu && (
-              <EndpointMenu
-                summaries={summaries}
-                client={tab.client}
-                member={tab.member}
-                onChoose={(member) => store.getState().setMember(tab.client, member)}
-                // On a phone, a tap moves the tabs, so a second tap could hit a close button and lose the session's output.
-                closeItem={isClosable && isTouch ? plainItem('close', closeLabel, close) : undefined}
-              />
-            )}
-            {isActive && isClosable && !isTouch && (
-              <CloseButton
-                className={styles.close}
-                label={closeLabel}
-                onClick={() => {
-                  close();
-                  onPick();
+              <button
+                type="button"
+                role="tab"
+                id={`${panel}-${tab.client}`}
+                className={styles.tabButton}
+                aria-selected={isActive}
+                aria-controls={panel}
+                tabIndex={isActive ? 0 : -1}
+                title={tab.session.running?.line}
+                data-client={tab.client}
+                data-busy={tab.session.running !== undefined || undefined}
+                onClick={(event) => {
+                  select(tab.client);
+                  if (event.detail > 0) onPick(); // a pointer click also focuses the input
                 }}
-              />
-            )}
-          </div>
-        );
-      })}
+                onKeyDown={onKeyDown}
+              >
+                <span className={styles.name} data-short-client={`#${tab.client} `}>
+                  <span className={styles.client}>{client}</span>
+                  {member}
+                  {summary?.side !== undefined && (
+                    <span className={styles.side}>{isCrowded ? ` ${summary.side}` : messages.onSide(summary.side)}</span>
+                  )}
+                </span>
+                {!isActive && <ProgramLabel tab={tab} />}
+                <ClientFaults client={tab.client} />
+                {atLive && tab.session.nextLine > tab.seen && (
+                  <span className={styles.unread}>
+                    <span className="visually-hidden">{messages.newOutput}</span>
+                  </span>
+                )}
+              </button>
+              {isActive && hasMenu && (
+                <EndpointMenu
+                  summaries={summaries}
+                  client={tab.client}
+                  member={tab.member}
+                  onChoose={(member) => store.getState().setMember(tab.client, member)}
+                  // On a phone, a tap moves the tabs, so a second tap could hit a close button and lose the session's output.
+                  closeItem={isClosable && isTouch ? plainItem('close', closeLabel, close) : undefined}
+                />
+              )}
+              {isActive && isClosable && !isTouch && (
+                <CloseButton
+                  className={styles.close}
+                  label={closeLabel}
+                  onClick={() => {
+                    close();
+                    onPick();
+                  }}
+                />
+              )}
+            </div>
+          );
+        })}
+      </div>
       {isOpen && (
         <button
           type="button"
-          className={styles.icon}
+          className={`${styles.icon} ${styles.add}`}
           data-new-session
           aria-label={messages.add}
           title={messages.add}
+          onFocus={onFocus}
           onClick={() => {
             // Safari does not focus a clicked button, so this pane may not be the active one yet.
             store.getState().activate(active);
@@ -157,7 +169,7 @@ export function SessionTabs(props: SessionTabsProps) {
           </svg>
         </button>
       )}
-    </div>
+    </>
   );
 }
 
