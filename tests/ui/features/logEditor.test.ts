@@ -17,6 +17,7 @@ import { createSceneRun, openInlineRun, put } from '../inlineRun.ts';
 import { fillWebStorage, stubWebStorage } from '../persistence/stubWebStorage.ts';
 
 describe('the draft', () => {
+  const EXAMPLE = 'S1: 1 1 2\nS2: 1 1\nS3: 1 3';
   beforeEach(() => void stubWebStorage('localStorage'));
 
   it('keeps what another tab has stored as undo steps, once', () => {
@@ -25,9 +26,24 @@ describe('the draft', () => {
     first.getState().edit('1 1');
     first.getState().replace('1 2');
     for (const text of ['3', '3 3']) second.getState().edit(text);
-    expect(createDraft().getState()).toMatchObject({ text: '3 3', earlier: ['1 1', '1 2'] });
+    expect(createDraft().getState()).toMatchObject({ text: '3 3', earlier: ['1 1', '1 2', EXAMPLE] });
     first.getState().replace('4');
-    expect(createDraft().getState()).toMatchObject({ text: '4', earlier: ['1 1', '3 3', '1 2'] });
+    expect(createDraft().getState()).toMatchObject({ text: '4', earlier: [EXAMPLE, '1 1', '3 3', '1 2'] });
+  });
+
+  it('undoes the typing in one field as one step, apart from the changes around it', () => {
+    const store = createDraft();
+    const draft = store.getState();
+    draft.replace('1');
+    draft.edit('1 2');
+    draft.edit('1 23');
+    draft.endEdit();
+    draft.edit('1 23 4');
+    const texts = Array.from({ length: 3 }, () => {
+      draft.undo();
+      return store.getState().text;
+    });
+    expect(texts).toEqual(['1 23', '1', EXAMPLE]);
   });
 
   it('loses no text to Undo', () => {
@@ -49,7 +65,7 @@ describe('the draft', () => {
     const reloaded = createDraft();
     expect(reloaded.getState().text).toBe('1 / 1');
     reloaded.getState().undo();
-    expect(reloaded.getState()).toMatchObject({ text: '1 2 oops', earlier: [] });
+    expect(reloaded.getState()).toMatchObject({ text: '1 2 oops', earlier: [EXAMPLE] });
   });
 
   it('keeps the revealed answers across a reload, and hides them again for another text', () => {
@@ -73,7 +89,7 @@ describe('the draft', () => {
     fillWebStorage('localStorage');
     const draft = createDraft();
     draft.getState().edit('1');
-    expect(draft.getState()).toMatchObject({ text: '1', earlier: [], isStored: false });
+    expect(draft.getState()).toMatchObject({ text: '1', earlier: [EXAMPLE], isStored: false });
   });
 });
 

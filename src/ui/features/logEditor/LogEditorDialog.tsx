@@ -105,7 +105,7 @@ function LogEditor() {
     else refuse(texts.runTooLong(loaded.error.name, loaded.error.length, MAX_INDEX));
   }
 
-  /** A paste, or typing over a selection, is an undo step. */
+  /** A paste, or typing over a selection, is an undo step of its own. */
   function editText(text: string): void {
     if (Math.abs(text.length - draft.text.length) > 1) draft.replace(text);
     else draft.edit(text);
@@ -135,7 +135,8 @@ function LogEditor() {
   }
   return (
     <div className={styles.editor}>
-      <div className={styles.figure}>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the fields in it */}
+      <div className={styles.figure} onFocus={draft.endEdit}>
         <div className={styles.bar}>
           <span>{texts.startFrom}</span>
           <Button onClick={loadRun}>{texts.currentRun}</Button>

@@ -7,7 +7,7 @@ import { arrayOf, objectOf, optional, string } from '../../persistence/parsers.t
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 
 const EXAMPLE = 'S1: 1 1 2\nS2: 1 1\nS3: 1 3';
-const MAX_UNDO_STEPS = 50;
+const MAX_UNDO_STEPS = 200;
 
 const parseDraft = objectOf({
   /** As typed, so it need not be valid. */
@@ -32,9 +32,10 @@ export interface LogEditorDraft extends Texts {
   readonly revealed: readonly string[] | undefined;
   /** False if the last change could not be stored. */
   readonly isStored: boolean;
-  /** A keystroke, which is not an undo step. */
+  /** A keystroke. Those in a row are one undo step, until `endEdit` or another change. */
   edit(text: string): void;
-  /** A change that discards something: `undo` restores the text before it. */
+  endEdit(): void;
+  /** A change that is an undo step of its own. */
   replace(text: string): void;
   undo(): void;
   redo(): void;
@@ -45,6 +46,8 @@ export interface LogEditorDraft extends Texts {
 export function createDraft(): StoreApi<LogEditorDraft> {
   /** The record as this tab last read or wrote it. */
   let known = record.read() ?? INITIAL;
+  /** The latest undo step takes further keystrokes. */
+  let isEditing = false;
   return createStore<LogEditorDraft>()((set, get) => {
     /** Texts that another tab has stored in the meantime become undo steps, since this write replaces its record. */
     function store(texts: Texts, revealed: readonly string[] | undefined): void {
@@ -57,13 +60,22 @@ export function createDraft(): StoreApi<LogEditorDraft> {
       set({ ...merged, revealed, isStored });
     }
     /** Another text has other answers, so those that were revealed are hidden again. */
-    const save = (texts: Texts) => store(texts, get().revealed && []);
+    function save(texts: Texts): void {
+      isEditing = false;
+      store(texts, get().revealed && []);
+    }
     return {
       ...known,
       revealed: known.revealed,
       isStored: true,
       edit(text) {
-        if (text !== get().text) save({ ...get(), text });
+        if (text === get().text) return;
+        if (isEditing) save({ ...get(), text });
+        else get().replace(text);
+        isEditing = true;
+      },
+      endEdit() {
+        isEditing = false;
       },
       replace(text) {
         const { text: replaced, earlier, later } = get();
