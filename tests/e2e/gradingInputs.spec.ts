@@ -53,6 +53,9 @@ test('grade a ZIP download, a dropped and a chosen folder, and a pasted mail', a
   await expect(graded('chosen/late/a.html')).toContainText('Di');
 
   await page.getByRole('textbox', { name: 'Links, or a whole mail' }).fill(mail(part('text/plain', linkOf('Ed'))));
-  await page.getByRole('button', { name: 'Add links' }).click();
+  await page.getByRole('button', { name: 'Add links' }).evaluate((button: HTMLElement) => {
+    for (let press = 0; press < 2; press++) button.click();
+  });
   await expect(graded('Link 1 (Ed)')).toContainText('Ed');
+  expect(await page.getByText(/Link \d \(Ed\)/).count(), 'the second press adds nothing').toBe(1);
 });

@@ -3,6 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
+import { useSingleFlight } from '../../core/actions/useSingleFlight.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { disclosureOf } from '../../core/disclosureContext.tsx';
 import { download } from '../../core/files/downloadFile.ts';
@@ -68,10 +69,16 @@ export interface SavedRuns {
   close(): void;
 }
 
+function listOf(summaries: SavedRuns['summaries']): readonly SavedRunSummary[] {
+  return typeof summaries === 'object' ? summaries : [];
+}
+
 /** @param dialog is closed when a run opens */
 export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'): SavedRuns {
   const { openFiles } = useSlots();
   const store = useRef<SavedRunDb | undefined>(undefined);
+  const lastSaved = useRef<SavedRunSummary>(undefined);
+  const once = useSingleFlight();
   const [summaries, setSummaries] = useState<SavedRuns['summaries']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
   const [failure, setFailure] = useState<SavedRunsError>();
@@ -97,15 +104,15 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     void loadRecentManager(app).then(async (manager) => setRecent((await manager?.list()) ?? []));
   }, [app]);
 
-  const known = Array.isArray(summaries) ? (summaries as readonly SavedRunSummary[]) : [];
+  const known = listOf(summaries);
   const change = (summary: SavedRunSummary) => setSummaries(known.map((each) => (each.id === summary.id ? summary : each)));
 
   /** If the write fails, the dialog offers a download instead. */
-  async function write(summary: Omit<SavedRunSummary, 'id'>, file: Bytes): Promise<SavedRunSummary | undefined> {
+  async function write(summary: Parameters<SavedRunDb['put']>[0], file: Bytes): Promise<SavedRunSummary | undefined> {
     try {
       const saved = await store.current?.put(summary, file);
       if (saved === undefined) return undefined;
-      setSummaries((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
+      setSummaries((before) => [saved, ...listOf(before).filter(({ id }) => id !== saved.id)]);
       setFailure(undefined);
       setHasSaved(true);
       return saved;
@@ -119,6 +126,38 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     const { run } = runs.getState();
     const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
     return addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
+  }
+
+  /** A second Save under the same name updates the run that this dialog has just saved. */
+  async function saveCurrent(typed: string): Promise<void> {
+    const thumbnail = thumbnailDataOf(runs.getState().run);
+    const kept = await currentRunNamed(typed);
+    const file = await encodeRunFile(kept);
+    if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
+    const { title: name, end: length } = kept;
+    const { run } = runs.getState();
+    run.setAnnotations({ ...run.state().annotations, title: name });
+    const saved = await write(
+      {
+        ...(lastSaved.current?.name === name && { id: lastSaved.current.id }),
+        name,
+        savedAt: Date.now(),
+        length,
+        members: thumbnail?.members.length ?? 0,
+        unsafe: disclosureOf(app).switches ? switchesOf(run.scenario) : [],
+        sketch: thumbnail,
+      },
+      file.value,
+    );
+    if (saved === undefined) return;
+    lastSaved.current = saved;
+    const { tree, loadManager } = branches.getState();
+    if (tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
+  }
+
+  /** Once the user has renamed or deleted it, the next Save adds a run. */
+  function forgetLastSaved({ id }: SavedRunSummary): void {
+    if (lastSaved.current?.id === id) lastSaved.current = undefined;
   }
 
   /** @returns undefined: another tab has deleted it */
@@ -168,6 +207,16 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     await exportRun(exportSerializedRun(stored, messages), savedRun.left.size > 1);
   }
 
+  async function exportAll(): Promise<void> {
+    const saved = known.filter(({ id }) => !deleted.has(id));
+    const downloads = [...saved.map((summary) => () => exportSaved(summary)), ...recent.map((run) => () => exportRecent(run))];
+    if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().annotations.title));
+    for (const start of downloads) {
+      await start();
+      await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
+    }
+  }
+
   /** Reports a chunk that failed to load (offline) instead of rejecting. */
   const withChunkError =
     <A extends readonly unknown[]>(work: (...args: A) => Promise<void>) =>
@@ -190,29 +239,8 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     mayEvict,
     error: failure,
     partialExport,
-    save: withChunkError(async (typed) => {
-      const thumbnail = thumbnailDataOf(runs.getState().run);
-      const kept = await currentRunNamed(typed);
-      const file = await encodeRunFile(kept);
-      if (!file.ok) return setFailure({ kind: 'refused', readError: file.error });
-      const { title: name, end: length } = kept;
-      const { run } = runs.getState();
-      run.setAnnotations({ ...run.state().annotations, title: name });
-      const saved = await write(
-        {
-          name,
-          savedAt: Date.now(),
-          length,
-          members: thumbnail?.members.length ?? 0,
-          unsafe: disclosureOf(app).switches ? switchesOf(run.scenario) : [],
-          sketch: thumbnail,
-        },
-        file.value,
-      );
-      const { tree, loadManager } = branches.getState();
-      if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
-    }),
-    download: withChunkError(exportCurrent),
+    save: withChunkError((name) => once(`save ${name}`, () => saveCurrent(name))),
+    download: withChunkError((name) => once(`download ${name}`, () => exportCurrent(name))),
     open: withChunkError(async (summary) => {
       const signal = beginOpenRequest(app);
       const file = await fileOf(summary);
@@ -241,6 +269,7 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
     rename: withQuotaError(async (summary, typed) => {
       const name = normalizeName(typed);
       if (name === '' || name === summary.name) return;
+      forgetLastSaved(summary);
       const renamed = { ...summary, name };
       await store.current?.change(renamed);
       change(renamed);
@@ -250,17 +279,10 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
       close();
       await openRecentRun(app, key);
     },
-    exportRecent: withChunkError(exportRecent),
-    exportAll: withChunkError(async () => {
-      const saved = known.filter(({ id }) => !deleted.has(id));
-      const downloads = [...saved.map((summary) => () => exportSaved(summary)), ...recent.map((run) => () => exportRecent(run))];
-      if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().annotations.title));
-      for (const start of downloads) {
-        await start();
-        await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
-      }
-    }),
+    exportRecent: withChunkError((run) => once(`export ${run.key}`, () => exportRecent(run))),
+    exportAll: withChunkError(() => once('exportAll', exportAll)),
     delete: withChunkError(async (summary) => {
+      forgetLastSaved(summary);
       const file = await store.current?.file(summary.id);
       await store.current?.delete(summary.id);
       await setTemporary(savedKey(summary.id), true);

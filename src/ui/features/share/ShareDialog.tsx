@@ -24,6 +24,7 @@ import { FrameDownloadNote } from '../../components/FrameDownloadNote.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { PartialLessonNote } from '../../components/PartialLessonNote.tsx';
 import { PasswordNote } from '../../components/PasswordNote.tsx';
+import { useSingleFlight } from '../../core/actions/useSingleFlight.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -141,6 +142,7 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
   const { actions } = useApp();
   const run = useRun();
   const [error, setError] = useState<RunReadError>();
+  const once = useSingleFlight();
   const save = async () => {
     const digested = await addResultDigests(run, sharedRun, DIGEST_TIMEOUT_MS.file);
     setError(await downloadRunFile(digested));
@@ -148,7 +150,7 @@ function SaveFileButton({ sharedRun }: { readonly sharedRun: SavedRun }) {
   const errorText = error && formatRunReadError(allMessages, error);
   return (
     <>
-      <Button onClick={() => void save().catch(() => actions.reportChunkError())}>{messages.save}</Button>
+      <Button onClick={() => void once('save', save).catch(() => actions.reportChunkError())}>{messages.save}</Button>
       {errorText !== undefined && (
         <p className={styles.unsaved} role="alert">
           {messages.unsaved} {errorText.why} <code translate="no">{errorText.where}</code>

@@ -13,6 +13,7 @@ import { DialogActions } from '../../../components/DialogActions.tsx';
 import content from '../../../components/dialogContent.module.css';
 import { FrameDownloadNote } from '../../../components/FrameDownloadNote.tsx';
 import { UpdatePrompt } from '../../../components/UpdatePrompt.tsx';
+import { useSingleFlight } from '../../../core/actions/useSingleFlight.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { download } from '../../../core/files/downloadFile.ts';
 import { useLanguage, useStore } from '../../../core/hooks.ts';
@@ -102,11 +103,16 @@ function Inputs({ session }: { readonly session: GradingSession }) {
   const texts = messages.grading;
   const [links, setLinks] = useState('');
   const [hasNoLinks, setHasNoLinks] = useState(false);
+  const once = useSingleFlight();
 
   const addFiles = (files: readonly File[]) => void openDocuments(app, files).catch(app.actions.reportChunkError);
 
-  async function addLinks(event: FormEvent): Promise<void> {
+  function submit(event: FormEvent): void {
     event.preventDefault();
+    once(links, addLinks).catch(app.actions.reportChunkError);
+  }
+
+  async function addLinks(): Promise<void> {
     const received = await readLinks(session, links, messages);
     const isLinkless = received.every(({ read }) => !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty'));
     setHasNoLinks(isLinkless);
@@ -116,7 +122,7 @@ function Inputs({ session }: { readonly session: GradingSession }) {
   }
 
   return (
-    <form className={styles.row} onSubmit={(event) => void addLinks(event).catch(app.actions.reportChunkError)}>
+    <form className={styles.row} onSubmit={submit}>
       <Button onClick={() => chooseFiles(addFiles)}>{texts.choose}</Button>
       <Button onClick={() => chooseFolder(addFiles)}>{texts.chooseFolder}</Button>
       <textarea
