@@ -20,6 +20,7 @@ import {
   inPage,
   leaderOf,
   openPage,
+  pause,
   pauseWhenReady,
   prompt,
   ready,
@@ -432,6 +433,10 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await page.keyboard.press('f');
   await expectMaximized('view', 'stage');
   await maximizeButton(page, 'view').click();
+  await region(page, 'data').hover();
+  await page.keyboard.press('f');
+  await expect(region(page, 'stage'), 'the table belongs to the log').toBeHidden();
+  await maximizeButton(page, 'view').click();
   await maximizeButton(page, 'quorum').click();
   await expectMaximized('quorum', 'log');
   await openView(page, 'rules');
@@ -445,6 +450,9 @@ test('each region is maximized and restored, and a new branch leaves the timelin
   await timeline(page).press('PageUp');
   await page.locator('[data-action="goOn"]').click();
   await expect(toasts(page).getByText('(see Timeline). Press Play')).toBeVisible();
+  await inPage(page, (run) => run.play());
+  await expect(toasts(page).getByText('Press Play')).toBeHidden();
+  await pause(page);
   await expect(branchList(page)).toHaveCount(0);
   await menuButton(page, 'views').click();
   await menuItem(page, 'timeline').filter({ hasText: '2 branches' }).click();

@@ -208,13 +208,25 @@ export function createBranchManager(app: AppServices): BranchManager {
       publish(run);
       const done = (messages: Messages) =>
         actionToast === undefined || actionToast === toastBefore ? '' : actionToast.text(messages);
+      const isPaused = !run.state().playing;
       // A student who acts at a stop has not asked for a branch.
       const text: LocalizedText = (messages) =>
         isReadOnly(activity)
           ? done(messages) || messages.persistence.tookOver
-          : messages.persistence.branched(done(messages), !isPlaying);
+          : messages.persistence.branched(done(messages), isPaused);
       if (toRun.length === 1) userStateOf(run).setState({ returnsTo: previousTree.present });
       toasts.getState().show({ text, undo: actions.undo, isOnUndoStack: true, tone: 'done' });
+      if (isPaused && !isReadOnly(activity)) dismissToastOnPlay(run);
+    });
+  }
+
+  /** The current toast says "Press Play". */
+  function dismissToastOnPlay(run: Run): void {
+    const { current, dismiss } = toasts.getState();
+    const stop = run.subscribe(() => {
+      if (!run.state().playing) return;
+      stop();
+      if (current !== undefined) dismiss(current.id);
     });
   }
 

@@ -94,8 +94,10 @@ function DataArea({ hasLegend }: { readonly hasLegend: boolean }) {
   const drawn = useDrawn();
   return (
     <>
-      <div className={styles.logLegend}>{hasLegend && !isSimplified(drawn) && <Legend />}</div>
-      <Area className={styles.data}>
+      <div className={styles.logLegend} data-maximizable="view">
+        {hasLegend && !isSimplified(drawn) && <Legend />}
+      </div>
+      <Area className={styles.data} data-maximizable="view">
         <RegionHeading region="data" />
         <DataTable />
       </Area>
