@@ -135,6 +135,20 @@ async function expectPhasesToFit(page: Page) {
   expect(await page.evaluate(findTextDefects)).not.toContainEqual(expect.stringContaining('Committed'));
 }
 
+test('a wide row names its operation in full', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 945 });
+  await openPage(page);
+  const subject = page.locator('[data-phases] > b');
+  const hiddenWidth = () => subject.evaluate((element) => element.scrollWidth - element.clientWidth);
+  await runLine(page, 'put /cron/jobs/backup x');
+  await expect(subject).toHaveText('put /cron/jobs/backup');
+  expect(await hiddenWidth()).toBe(0);
+  await actionButton(page, 'stopLeader').click();
+  await advanceBy(page, 3 * SECOND);
+  await expect(subject).toHaveText(/^Election: n\d$/);
+  expect(await hiddenWidth()).toBe(0);
+});
+
 test('the phases of a forwarded put fit in the narrowest column of a lesson', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 560 });
   await openUnseeded(page, './?lesson=L25');
@@ -155,4 +169,14 @@ test('the phases of a forwarded put fit on a phone in landscape', async ({ page 
   await page.setViewportSize({ width: 640, height: 360 });
   await expect(page.locator('[data-region="statement"]')).toHaveAttribute('data-form', 'compact');
   await expectPhasesToFit(page);
+});
+
+test('on a small projector, the pill is as high as its word', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openPage(page, { presentation: true });
+  await actionButton(page, 'put').click();
+  await advanceBy(page, 1_000);
+  const word = page.locator('[data-phases] [aria-current] > span > span').nth(1);
+  const fontSize = await word.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+  expect((await boxOf(word)).height).toBeGreaterThanOrEqual(fontSize);
 });

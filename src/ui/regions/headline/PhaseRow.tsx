@@ -1,6 +1,7 @@
 /** The row that shows where an operation stands. Each phase that has happened is a button that pauses there. */
 import { isPhaseDone, type PhaseRowData, type RowPhase } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { columnCount } from '../../core/format/textWidth.ts';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import { useGoToPhase } from '../../core/playhead/usePhaseVisit.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
@@ -13,6 +14,9 @@ interface PhaseRowProps {
 }
 
 const MARKS = { stuck: '!', abandoned: '?', failed: '✕' } as const;
+
+/** A longer subject takes the room of Back to live; columns. */
+const MAX_SHORT_SUBJECT = 14;
 
 /** These wait for a majority, and show its count. */
 const COUNTED_PHASES: readonly RowPhase['phase'][] = ['replicating', 'preVote', 'vote'];
@@ -28,7 +32,13 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
   const current = status === 'done' ? phases.length : phases.findIndex(({ phase }) => phase === row.current);
   const mark = status === 'stuck' || status === 'abandoned' || status === 'failed' ? status : undefined;
   return (
-    <nav className={`${styles.row} ${className}`} aria-label={texts.title(subject)} data-phases={status} data-operation={row.type}>
+    <nav
+      className={`${styles.row} ${className}`}
+      aria-label={texts.title(subject)}
+      data-phases={status}
+      data-operation={row.type}
+      data-has-long-subject={columnCount(subject) > MAX_SHORT_SUBJECT || undefined}
+    >
       <b className={styles.subject} translate={row.type === 'request' ? 'no' : undefined}>
         {subject}
       </b>
