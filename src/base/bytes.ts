@@ -1,4 +1,5 @@
 /** Byte strings for keys and values, with UTF-8, hex and base64 conversions. */
+import { BIDI_CONTROL } from './bidi.ts';
 
 /**
  * Bytes as a string with one character (U+0000 … U+00FF) per byte. `<` compares in byte order, slices are cheap, and posting them
@@ -152,10 +153,12 @@ function isAscii(text: string): boolean {
   return true;
 }
 
-/** Replaces control characters with dots, so that text displays on one line with nothing hidden. */
+const CONTROL_CHAR = new RegExp(`\\p{Cc}|${BIDI_CONTROL.source}`, 'gu');
+
+/** Replaces control characters, also those of text direction, with dots, so that text displays on one line with nothing hidden. */
 export function replaceControlChars(text: string): string {
   // In V8 `replace` returns a rope of about 30 bytes for each match, and callers retain the result; `join` returns a flat string.
-  return text.split(/\p{Cc}/u).join('·');
+  return text.split(CONTROL_CHAR).join('·');
 }
 
 const KEY_ESCAPE = /\\x(5c|[89a-f][0-9a-f])/g;
@@ -184,13 +187,13 @@ export function keyBytes(text: string): Bytes {
 
 /** Escapes the control characters of a key's text. Dots would make different keys look the same. */
 export function printableKey(text: string): string {
-  return text.replace(/\p{Cc}/gu, (character) => [...utf8Encode(character)].map(hexEscape).join(''));
+  return text.replace(CONTROL_CHAR, (character) => [...utf8Encode(character)].map(hexEscape).join(''));
 }
 
 /** A key's text as one word of the shell. */
 export function keyWord(text: string): string {
   if (/^[\p{L}\p{N}/_.:@-]+$/u.test(text)) return text;
-  return /['\\\p{Cc}]/u.test(text) ? escapedWord(keyBytes(text)) : `'${text}'`;
+  return /['\\]/.test(text) || text.search(CONTROL_CHAR) >= 0 ? escapedWord(keyBytes(text)) : `'${text}'`;
 }
 
 /** Quotes any bytes as a word of the shell, in ASCII: `$'a\xff'`. */

@@ -1,6 +1,7 @@
 /** Public API of the shared utilities. */
 export * from './assert.ts';
 export * from './bcrypt.ts';
+export { BIDI_CONTROL, endRightToLeft, LEFT_TO_RIGHT_MARK } from './bidi.ts';
 export * from './binarySearch.ts';
 export * from './bytes.ts';
 export * from './chunkedList.ts';

@@ -1,5 +1,5 @@
 /** Formats a call as a short etcdctl command. */
-import { truncate } from '../base/index.ts';
+import { endRightToLeft, truncate } from '../base/index.ts';
 import type { CallFrame } from './frame/frame.ts';
 
 /**
@@ -19,7 +19,7 @@ export function formatCallFrame(call: CallFrame, maxLength = 18): string {
 function commandOf(call: CallFrame, maxLength: number): string {
   switch (call.kind) {
     case 'put':
-      return `put ${truncate(call.key, maxLength)} ${truncate(call.value, maxLength)}`;
+      return `put ${endRightToLeft(truncate(call.key, maxLength))} ${truncate(call.value, maxLength)}`;
     case 'get':
       return `get ${truncate(call.key, maxLength)}`;
     case 'delete':

@@ -1,6 +1,7 @@
 /** Formats a request as a short etcdctl command. */
 import {
   type Bytes,
+  endRightToLeft,
   formatHex,
   prefixEnd,
   readableKey,
@@ -15,13 +16,20 @@ import type { ApiRequest } from '../../engine/server/index.ts';
 
 /** The text that the journal records for a call. As in released runs, it has no flags and no escapes: show `callLabel` instead. */
 export function callText(request: ApiRequest): string {
-  return commandText(request, (key) => (key === '' || key === '\0' ? '""' : replaceControlChars(utf8Decode(key))));
+  return commandText(request, (key) => (key === '' || key === '\0' ? '""' : recordedText(key)));
+}
+
+/** Unlike `replaceControlChars`, it keeps the controls of text direction, as released runs do. */
+function recordedText(bytes: Bytes): string {
+  return utf8Decode(bytes)
+    .split(/\p{Cc}/u)
+    .join('·');
 }
 
 function commandText(request: ApiRequest, textOf: (key: Bytes) => string): string {
   switch (request.type) {
     case 'put':
-      return `put ${textOf(abridged(request.key))} ${replaceControlChars(utf8Decode(abridged(request.value)))}`;
+      return `put ${textOf(abridged(request.key))} ${recordedText(abridged(request.value))}`;
     case 'range':
     case 'deleteRange':
     case 'watch':
@@ -65,7 +73,9 @@ export function enclosingCommand({ request, text }: { readonly request: ApiReque
 /** A call as the page names it: the command with its flags, unless the call was given a text of its own. */
 export function callLabel({ request, text = '' }: { readonly request: ApiRequest; readonly text?: string }): string {
   const isPlain = text === '' || text === callText(request);
-  return isPlain ? [commandText(request, readableKey), ...callFlags(request)].join(' ') : text;
+  return replaceControlChars(
+    isPlain ? [commandText(request, (key) => endRightToLeft(readableKey(key))), ...callFlags(request)].join(' ') : text,
+  );
 }
 
 /** The arguments after the key and value: the range end, and the flags that change what is read, written or watched. */

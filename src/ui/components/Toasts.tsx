@@ -5,6 +5,7 @@ import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
 import { DISMISS_AFTER_MS, isToastDrawn } from '../core/stores/toasts.ts';
 import { CloseButton } from './Button.tsx';
+import { isolateBidiControls } from './isolateBidiControls.tsx';
 import styles from './Toasts.module.css';
 
 interface ToastsProps {
@@ -46,7 +47,7 @@ export function Toasts({ className, hasUndo = false }: ToastsProps) {
           onFocus={() => setTimerPaused(true)}
           onBlur={() => setTimerPaused(false)}
         >
-          <span className={styles.text}>{toast.text(messages)}</span>
+          <span className={styles.text}>{isolateBidiControls(toast.text(messages))}</span>
           {toast.undo !== undefined && !(hasUndo && toast.isOnUndoStack) && (
             <button
               type="button"

@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { escapeRegExp } from '../../base/index.ts';
+import { isolateBidiControls } from './isolateBidiControls.tsx';
 import styles from './UserText.module.css';
 import { Words } from './Words.tsx';
 
@@ -33,7 +34,7 @@ export function UserText({
     i % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: a sentence can quote the same text twice, and the spans hold no state
       <span key={i} translate="no">
-        {part}
+        {isolateBidiControls(part)}
       </span>
     ) : (
       withUnbrokenQuantities(part)

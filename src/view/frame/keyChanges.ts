@@ -1,5 +1,5 @@
 /** The keys that an entry changed, shortened for a sentence. */
-import { printableKey, replaceControlChars, truncate } from '../../base/index.ts';
+import { endRightToLeft, printableKey, replaceControlChars, truncate } from '../../base/index.ts';
 import type { ChangeNote } from '../../sim/index.ts';
 import type { KeyChanges } from './commandResult.ts';
 import type { Frame } from './frame.ts';
@@ -25,7 +25,7 @@ export function summarizeKeys(changes: readonly ChangeNote[]): KeyChanges {
 
 /** Returns the label of a put, delete or txn, and undefined for any other entry. */
 export function writeLabel({ kind, key, value }: EntryText): string | undefined {
-  if (kind === 'put') return `${shortKey(key)} = ${shortValue(value)}`;
+  if (kind === 'put') return `${endRightToLeft(shortKey(key))} = ${shortValue(value)}`;
   return kind === 'delete' ? `“del ${shortKey(key)}”` : kind === 'txn' ? '“txn”' : undefined;
 }
 

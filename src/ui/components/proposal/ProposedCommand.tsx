@@ -2,6 +2,7 @@
 import { createContext, type KeyboardEvent, type ReactNode, useContext } from 'react';
 import { partsOf, type RichText } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { isolateBidiControls } from '../isolateBidiControls.tsx';
 import { Words } from '../Words.tsx';
 import styles from './ProposedCommand.module.css';
 
@@ -20,7 +21,7 @@ interface ProposedCommandProps {
 export function ProposedCommand({ line, label = line, isTabStop = true, opensTxnForm = line === 'txn…' }: ProposedCommandProps) {
   const fill = useContext(FillPromptContext);
   const messages = useMessages();
-  if (fill === undefined) return <code translate="no">{label}</code>;
+  if (fill === undefined) return <code translate="no">{isolateBidiControls(label)}</code>;
   return (
     <button
       type="button"
@@ -36,7 +37,7 @@ export function ProposedCommand({ line, label = line, isTabStop = true, opensTxn
         fill(line);
       }}
     >
-      {label}
+      {isolateBidiControls(label)}
     </button>
   );
 }

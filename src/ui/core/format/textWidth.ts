@@ -2,6 +2,7 @@
  * Measures text for the stage and the charts from tables of the bundled fonts, so it needs no canvas and is the same in every
  * thread.
  */
+import { LEFT_TO_RIGHT_MARK } from '../../../base/index.ts';
 
 export interface TextFont {
   readonly fontSize: number;
@@ -59,6 +60,11 @@ const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff0
 /** The columns that a text takes in a monospaced font. */
 export function columnCount(text: string): number {
   let count = 0;
-  for (const char of text.slice(0, MAX_TEXT_LENGTH)) count += char > '~' && DOUBLE_WIDTH.test(char) ? 2 : 1;
+  for (const char of text.slice(0, MAX_TEXT_LENGTH)) count += char > '~' ? columnsOf(char) : 1;
   return count;
+}
+
+function columnsOf(char: string): number {
+  if (char === LEFT_TO_RIGHT_MARK) return 0;
+  return DOUBLE_WIDTH.test(char) ? 2 : 1;
 }

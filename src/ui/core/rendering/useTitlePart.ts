@@ -1,5 +1,7 @@
 /** Composes the document's title from the parts that mounted components supply. */
+
 import { useEffect } from 'react';
+import { replaceControlChars } from '../../../base/index.ts';
 
 /** In the order of the title. */
 const PARTS = ['switches', 'activity', 'challenge', 'tutorial', 'assignment'] as const;
@@ -25,5 +27,5 @@ export function useTitlePart(part: TitlePart, text: string | undefined): void {
 function writeTitle(): void {
   const textOf = (part: TitlePart) => [...supplied].find((entry) => entry.part === part)?.text;
   const texts = PARTS.flatMap((part) => textOf(part) ?? []);
-  document.title = texts.length > 0 ? `${texts.join(' · ')} – etcdscope` : (textOf('default') ?? 'etcdscope');
+  document.title = texts.length > 0 ? `${replaceControlChars(texts.join(' · '))} – etcdscope` : (textOf('default') ?? 'etcdscope');
 }

@@ -1,4 +1,5 @@
 /** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
+import { replaceControlChars } from '../../../base/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -22,7 +23,7 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
       {!hasUnsavedWork && <p>{messages.recentLimit(RECENT_LIMIT)}</p>}
       <ul className={styles.list} aria-labelledby="recent-runs">
         {library.recent.map((run) => {
-          const name = run.title || (run.kind === 'guided' ? messages.guided : all.chrome.scene(run.members));
+          const name = replaceControlChars(run.title) || (run.kind === 'guided' ? messages.guided : all.chrome.scene(run.members));
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>

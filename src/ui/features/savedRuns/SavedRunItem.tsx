@@ -1,5 +1,6 @@
 /** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { replaceControlChars } from '../../../base/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
@@ -29,7 +30,7 @@ export function SavedRunItem({ summary, library }: SavedRunProps) {
     wantsFocus.current = false;
     opener.current.focus();
   });
-  const name = summary.name === '' ? messages.unnamed : summary.name;
+  const name = summary.name === '' ? messages.unnamed : replaceControlChars(summary.name);
   if (library.deleted.has(summary.id)) {
     const undo = () => {
       wantsFocus.current = true;

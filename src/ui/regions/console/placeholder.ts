@@ -1,4 +1,5 @@
 /** Chooses the placeholder of the console's input: an example command, or the status of the running one. */
+import { replaceControlChars } from '../../../base/index.ts';
 import { unclosedQuoteIn, waitingCommands, wantsInput, wantsSecret } from '../../../console/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/consoles/consoles.ts';
@@ -39,8 +40,6 @@ export function placeholderOf(
 
 /** A command without the optional `etcdctl` prefix, cut to its first line. */
 function plainLine(text: string): string {
-  return text
-    .trim()
-    .replace(/^etcdctl\s+/, '')
-    .replace(/\s*\n[\s\S]*/, ' …');
+  const command = text.trim().replace(/^etcdctl\s+/, '');
+  return replaceControlChars(command.replace(/\s*\n[\s\S]*/, ' …'));
 }

@@ -1,7 +1,7 @@
 /** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
 import { m } from 'framer-motion';
 import { memo, useState } from 'react';
-import { deepEqual, truncate } from '../../../base/index.ts';
+import { deepEqual, printableKey, replaceControlChars, truncate } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { type LogCell as Cell, isLeaseRevoke, isPlaceholder, type MarkedCell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -238,8 +238,8 @@ export function describeEntry(
   command: Pick<Cell, 'kind' | 'key' | 'value' | 'term'> & Partial<Pick<Cell, 'call'>>,
 ): string {
   const { kind, term } = command;
-  const key = truncate(command.key, MAX_DESCRIBED_LENGTH);
-  const value = truncate(command.value, MAX_DESCRIBED_LENGTH);
+  const key = printableKey(truncate(command.key, MAX_DESCRIBED_LENGTH));
+  const value = replaceControlChars(truncate(command.value, MAX_DESCRIBED_LENGTH));
   const { entry } = messages.log;
   switch (kind) {
     case 'put':

@@ -1,5 +1,5 @@
 /** The line of text in a log cell, and the truncation of keys and values. */
-import { printableKey, replaceControlChars } from '../../../base/index.ts';
+import { endRightToLeft, printableKey, replaceControlChars } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { isLeaseRevoke, isPlaceholder, isRequestOrInternalWrite, type LogCell } from '../../../view/index.ts';
 import { columnCount } from '../../core/format/textWidth.ts';
@@ -102,7 +102,8 @@ function keepAround(key: readonly string[], positions: readonly number[], maxWid
  */
 export function keyAndValue(key: string, value: string, maxWidth: number): string {
   const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
-  const shownKey = keyTail(key, maxWidth - 1 - Math.min(columnCount(characters.join('')), Math.floor(maxWidth / 2)));
+  const keyWidth = maxWidth - 1 - Math.min(columnCount(characters.join('')), Math.floor(maxWidth / 2));
+  const shownKey = endRightToLeft(keyTail(key, keyWidth));
   const available = maxWidth - 1 - columnCount(shownKey);
   if (columnCount(characters.join('')) <= available) return `${shownKey}=${characters.join('')}`;
   while (characters.length > 0 && columnCount(characters.join('')) >= available) characters.pop();

@@ -1,4 +1,5 @@
 /** One line above the prompt with the newest watch event or error of a pane's hidden sessions. */
+import { isolateBidiControls } from '../../../components/isolateBidiControls.tsx';
 import { useClientName, useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
 import { useRunState } from '../../../core/hooks.ts';
@@ -16,7 +17,7 @@ export function HiddenOutput({ tabs }: { readonly tabs: readonly ConsoleTab[] })
       {output !== undefined && (
         <p className={styles.line}>
           {programOf(clientName(output.client), output.program.name, outcome && outcomes[outcome])}
-          <samp translate="no">{output.text}</samp>
+          <samp translate="no">{isolateBidiControls(output.text)}</samp>
         </p>
       )}
     </div>

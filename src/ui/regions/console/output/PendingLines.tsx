@@ -2,6 +2,7 @@
  * The end of the scrollback: the lines that are queued behind the running command, and those of an unfinished multi-line command.
  */
 import { waitingCommands } from '../../../../console/index.ts';
+import { isolateBidiControls } from '../../../components/isolateBidiControls.tsx';
 import { useAnnouncement } from '../../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import type { ConsoleTab } from '../../../core/consoles/consoles.ts';
@@ -33,7 +34,7 @@ export function PendingLines({ id, tab: { session, begun }, prompt, isLive, onMo
           {queued.slice(0, MAX_QUEUED_LINES).map((text, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the lines have no identity and no state
             <div key={at} className={styles.line} data-queued>
-              <span translate="no">{prompt + text.trimEnd()}</span>{' '}
+              <span translate="no">{isolateBidiControls(prompt + text.trimEnd())}</span>{' '}
               <span className={styles.queueNote}>
                 {messages.queued}{' '}
                 {at === 0 && onMoveQueue !== undefined && (
@@ -55,7 +56,7 @@ export function PendingLines({ id, tab: { session, begun }, prompt, isLive, onMo
               <span className={styles.prompt} aria-hidden="true">
                 {at === 0 ? prompt : '> '}
               </span>
-              {line}
+              {isolateBidiControls(line)}
             </div>
           ))}
         </div>

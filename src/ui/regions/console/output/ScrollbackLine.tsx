@@ -1,7 +1,8 @@
 /** Renders one scrollback line, and classifies lines by how they wrap. */
 
-import { type CSSProperties, memo, type ReactNode } from 'react';
+import { type CSSProperties, Fragment, memo, type ReactNode } from 'react';
 import { isLogOrProgressLine, type SessionLine } from '../../../../console/index.ts';
+import { isolateBidiControls } from '../../../components/isolateBidiControls.tsx';
 import type { Landmark } from './restingPosition.ts';
 import styles from './Scrollback.module.css';
 import { isHintLine } from './transcript.ts';
@@ -85,14 +86,15 @@ function textOf(line: SessionLine, prompt: string): ReactNode {
       return (
         <>
           {prompt !== '' && <span className={styles.prompt}>{prompt}</span>}
-          {lineFormat(line) === 'txn' ? <Txn text={line.text} /> : line.text}
+          {lineFormat(line) === 'txn' ? <Txn text={line.text} /> : isolateBidiControls(line.text)}
         </>
       );
     case 'stdout':
-      return line.text === '' ? <br /> : lineFormat(line) === 'help' ? <Help text={line.text} /> : line.text;
+      if (line.text === '') return <br />;
+      return lineFormat(line) === 'help' ? <Help text={line.text} /> : isolateBidiControls(line.text);
     case 'stderr':
     case 'said':
-      return line.text;
+      return isolateBidiControls(line.text);
     case 'hint':
       return undefined;
     case 'exit':
@@ -111,7 +113,7 @@ function Txn({ text }: { readonly text: string }) {
         {part}
       </span>
     ) : (
-      part
+      <Fragment key={index}>{isolateBidiControls(part)}</Fragment>
     ),
   );
 }

@@ -1,5 +1,6 @@
 /** The prompt's suggestions: one row that is a single tab stop, or after Tab a list that screen readers announce. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { isolateBidiControls } from '../../../components/isolateBidiControls.tsx';
 import { joinSentences } from '../../../core/announcer/announcer.ts';
 import { useAnnouncement } from '../../../core/announcer/useAnnouncement.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -73,7 +74,7 @@ export function SuggestionRow({ editor }: { readonly editor: LineEditor }) {
           onKeyDown={onKeyDown}
           onClick={() => editor.pick(item)}
         >
-          {item.text}
+          {isolateBidiControls(item.text)}
           {item.note !== undefined && <span className={styles.note}> {item.note}</span>}
         </button>
       ))}

@@ -223,7 +223,9 @@ function PrettyLine({ line, names }: { readonly line: PastLine; readonly names: 
         {line.fields.map((field) => (
           <Fragment key={field[0]}>
             {' '}
-            <span className={styles.field}>{nameMembers(prettyField(field), names)}</span>
+            <span className={styles.field} translate="no">
+              {nameMembers(prettyField(field), names)}
+            </span>
           </Fragment>
         ))}
       </span>

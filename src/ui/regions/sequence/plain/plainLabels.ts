@@ -1,5 +1,5 @@
 /** The translated labels of the plain diagram. Each list goes from the longest text to the shortest. */
-import { memberName, replaceControlChars, truncate } from '../../../../base/index.ts';
+import { endRightToLeft, memberName, replaceControlChars, truncate } from '../../../../base/index.ts';
 import { formatResult, type Messages } from '../../../../i18n/index.ts';
 import type { CommandResult, ExchangePhase, MessageEvent, SequenceEvent, SequenceExchange } from '../../../../view/index.ts';
 import { formatClock } from '../../../core/format/formatTime.ts';
@@ -92,7 +92,9 @@ function otherLabels(
       if (result !== undefined && event.outcome === 'error') return errorLabels(messages, result);
       if (result?.type !== 'get') return undefined;
       const { pair } = result;
-      return pair === undefined ? [texts.keys(result.count)] : [`${pair.key} = ${pair.value}`, truncate(pair.value, 8)];
+      return pair === undefined
+        ? [texts.keys(result.count)]
+        : [`${endRightToLeft(pair.key)} = ${pair.value}`, truncate(pair.value, 8)];
     }
     case 'append':
       return [messages.events.label.entries(event.index, event.index + event.count - 1)];

@@ -1,7 +1,7 @@
 /** The place below a member: the end of its log, and its value of the key in question. */
-import { printableKey } from '../../../../base/index.ts';
+import { endRightToLeft, printableKey, replaceControlChars } from '../../../../base/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { textWidth } from '../../../core/format/textWidth.ts';
+import { MAX_TEXT_LENGTH, textWidth } from '../../../core/format/textWidth.ts';
 import { useMarks, useNamed } from '../../../core/selection/useMention.ts';
 import { fits, MEMBER_WEIGHT, shorten, shorterPaths } from '../geometry/fitText.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -106,19 +106,23 @@ function valueParts(
   const { value, isValueOld, pendingValue } = view;
   const followedKey = printableKey(view.followedKey);
   const short = (text: string, beside: string, room = width) =>
-    shorten([text], VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)), layout);
+    shorten(
+      [replaceControlChars(text.slice(0, MAX_TEXT_LENGTH))],
+      VALUE_SHARE * (room - textWidth(beside, { ...layout, charWidth: 1 }, MEMBER_WEIGHT)),
+      layout,
+    );
   const note = isValueOld && value !== undefined && pendingValue === undefined ? `\u00a0${messages.oldValue}` : '';
   // A narrow box has only the uncommitted value.
   const hasBoth = value !== undefined && pendingValue !== undefined && !hasOneRoleLine(layout);
   const newest =
     pendingValue === undefined ? short(value ?? '', note) : `${short(pendingValue, '?', hasBoth ? width * 0.6 : width)}?`;
-  const before = hasBoth ? `${short(value, `→${newest}`)}→` : '';
+  const before = hasBoth ? `${endRightToLeft(short(value, `→${newest}`))}→` : '';
   const isMissing = value === undefined && pendingValue === undefined;
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =
     [followedKey, ...shorterPaths(followedKey), ...endings]
-      .map((each) => (isMissing ? messages[isValueOld ? 'missingKey' : 'noKey'](each) : `${each}=`))
+      .map((each) => (isMissing ? messages[isValueOld ? 'missingKey' : 'noKey'](each) : `${endRightToLeft(each)}=`))
       .find((each) => fits(each + before + newest + note, width / 1.03, layout)) ?? (isMissing ? messages.noValue : '');
   return [key + before, newest, note];
 }

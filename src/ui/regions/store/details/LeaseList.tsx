@@ -4,7 +4,7 @@
  */
 
 import { useRef } from 'react';
-import { memberName } from '../../../../base/index.ts';
+import { memberName, printableKey } from '../../../../base/index.ts';
 import { leaseClock, type PastLease } from '../../../../view/index.ts';
 import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -110,7 +110,7 @@ function Lease({ lease, clockOwner }: { readonly lease: PastLease; readonly cloc
                 aria-pressed={key === followed}
                 onClick={() => pageState.getState().followKey(key)}
               >
-                {key}
+                {printableKey(key)}
               </button>
             ))}
           </p>

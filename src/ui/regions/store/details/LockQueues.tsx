@@ -40,7 +40,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
       </h3>
       <ol>
         {contenders.map(({ key, value, createRevision, lease, client }, position) => (
-          <li key={key} className={styles.contender} data-holds={position === 0 || undefined} title={key}>
+          <li key={key} className={styles.contender} data-holds={position === 0 || undefined} title={replaceControlChars(key)}>
             <span className={styles.status}>{position === 0 ? text.holds(kind) : text.waits(position)}</span>
             <span className={styles.owner}>
               {client === 0 ? text.otherKey(replaceControlChars(key)) : clientName(client)}{' '}

@@ -1,7 +1,7 @@
 /** The Store's watches: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
 
 import type { ReactNode } from 'react';
-import { deepEqual, keyWord, memberName } from '../../../../base/index.ts';
+import { deepEqual, keyWord, memberName, printableKey } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
@@ -143,7 +143,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
       <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name} translate="no">
-            {t.range[watch.range](watch.key, watch.rangeEnd)}
+            {t.range[watch.range](printableKey(watch.key), printableKey(watch.rangeEnd))}
           </b>
           <span className={shared.note}>{`${name} · ${messages.clientName(watch.client)}`}</span>
         </p>
