@@ -183,6 +183,14 @@ test('in a very low list, Now keeps clear of the button that maximizes it', asyn
   const last = await boxOf(nowRow(page).locator('> :last-child'));
   expect(last.y, 'they are on one line').toBeLessThan(maximize.y + maximize.height);
   expect(last.x + last.width).toBeLessThanOrEqual(maximize.x);
+
+  await test.step('so does Earlier, when Now fills a higher list', async () => {
+    await page.locator('[data-maximizable="quorum"]').evaluate((list) => list.style.setProperty('min-height', '7em'));
+    await nowRow(page).evaluate((now) => now.style.setProperty('min-height', '6em'));
+    const button = await boxOf(maximizeButton(page, 'quorum'));
+    const earlier = await boxOf(nowRow(page).getByRole('button', { name: 'Earlier' }));
+    expect(earlier.y).toBeGreaterThanOrEqual(button.y + button.height);
+  });
 });
 
 test('an embed asks for the list', async ({ page }) => {

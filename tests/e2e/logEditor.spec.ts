@@ -4,10 +4,11 @@
  * @covers src/ui/features/logEditor
  */
 import { expect } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
-import { inPage, logCell, openUnseeded, ready } from './helpers.ts';
-import { chooseMenuItem, memberMenu } from './navigation.ts';
+import { advanceUntil, boxOf, inPage, logCell, openUnseeded, ready, replacing } from './helpers.ts';
+import { chooseMenuItem, memberMenu, openView, phoneTab, toasts } from './navigation.ts';
 
 test('the log editor judges the logs of a link as they are edited, keeps them, and runs them', async ({ page }) => {
   await openUnseeded(page, './?logs=1,1,2/1,1/1,3');
@@ -39,6 +40,27 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await expectAccessible(page, { within: 'dialog' });
   });
 
+  await test.step('Undo takes back one change at a time', async () => {
+    const changes = [
+      () =>
+        cell('S2, index 3: safe')
+          .fill('')
+          .then(() => page.keyboard.press('Tab')),
+      () => dialog.getByRole('button', { name: 'Add a member' }).click(),
+      () => cell('S4, index 1').fill('1'),
+      () => cell('S4, index 2').fill('1'),
+    ];
+    const texts: string[] = [];
+    for (const change of changes) {
+      texts.unshift(await rows.inputValue());
+      await change();
+    }
+    for (const text of texts) {
+      await dialog.getByRole('button', { name: 'Undo' }).click();
+      await expect(rows).toHaveValue(text);
+    }
+  });
+
   await test.step('rows pasted into a cell replace the figure, until Undo', async () => {
     await cell('S3, index 2').evaluate((input) => {
       const clipboardData = new DataTransfer();
@@ -61,6 +83,8 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
 
   await test.step('hidden answers look the same whether the logs can occur or not, and are revealed one by one', async () => {
     const text = await rows.inputValue();
+    // The first typing disables Redo, which is in the snapshots.
+    for (const typed of [`${text} `, text]) await rows.fill(typed);
     const withoutDigits = async () => (await dialog.ariaSnapshot()).replace(/\d/g, '');
     await dialog.getByRole('checkbox', { name: 'Hide answers' }).check();
     await expect(run).toBeEnabled();
@@ -85,7 +109,7 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await run.click();
     await ready(page);
     await expect(logCell(page, 2, 3)).toBeVisible();
-    await inPage(page, (run) => run.query('nextStep', 1, -1));
+    await ready(page);
     await expect(page.locator('[data-region="statement"]')).not.toHaveAttribute('data-step');
     expect(await inPage(page, ({ scenario }) => scenario.logs?.[2]?.terms)).toEqual([1, 1, 2]);
   });
@@ -109,5 +133,40 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
     await settings.getByRole('button', { name: 'Start new cluster' }).click();
     await ready(page);
     expect(await inPage(page, ({ scenario }) => [scenario.preVote, scenario.logs?.[2]?.terms])).toEqual([true, [1, 1, 2]]);
+  });
+});
+
+test('given logs keep their tip, their legend and their marks clear in little room', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openUnseeded(page, './?logs=1');
+  await page.getByRole('button', { name: 'Figure 7' }).click();
+  await replacing(page, () => page.getByRole('button', { name: 'Run from here' }).click());
+
+  await test.step('on a phone, the tip leaves the small line whole', async () => {
+    await expect(toasts(page)).toContainText(ENGLISH.logEditor.started);
+    const smallLine = page.locator('[data-region="statement"] [style*="--letters"]');
+    expect.soft(await smallLine.evaluate((line) => line.scrollHeight - line.clientHeight)).toBeLessThanOrEqual(2);
+  });
+
+  await inPage(page, (run) => run.act({ type: 'electionTimeout', members: [1] }));
+  await advanceUntil(page, (run) => run.frame().members[0]?.role === 'leader', { stride: 2_000 });
+  for (let step = 0; step < 2; step++) {
+    await page.getByRole('button', { name: 'Next step' }).click();
+    await ready(page);
+  }
+
+  await test.step('on a phone, the legend is in view', async () => {
+    await phoneTab(page, 'Log').click();
+    const legend = await boxOf(page.getByText(ENGLISH.log.nextIndexMeaning));
+    expect.soft(legend.y + legend.height).toBeLessThan((await boxOf(page.getByRole('button', { name: 'Next step' }))).y);
+  });
+
+  await test.step('above a panel, a row is high enough for its terms and the mark of nextIndex', async () => {
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await openView(page, 'rules');
+    await ready(page);
+    const mark = await boxOf(page.locator('[data-marker="next"]').last());
+    const cell = await boxOf(logCell(page, 7, 4));
+    expect(cell.height).toBeGreaterThan(2 * mark.height);
   });
 });

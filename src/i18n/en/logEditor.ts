@@ -78,5 +78,5 @@ export const logEditor = {
   runNeedsEveryLog: 'A run needs every log. Replace each ? with a log.',
   termTooHigh: (most: number) => `A run cannot start in a term above ${most}.`,
   runTitle: 'From the log editor',
-  started: 'Click a member to trigger its election timeout.',
+  started: 'Choose a member to trigger its election timeout.',
 };

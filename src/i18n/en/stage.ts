@@ -233,6 +233,8 @@ export const stage = {
   noKey: (key: string) => `no key “${key}”`,
   /** The same, if another member has applied a write of it. */
   missingKey: (key: string) => `${key} is missing`,
+  /** Where the words of those two would shorten the key. */
+  noKeyShort: (key: string) => `no “${key}”`,
   /** Where the key does not fit. */
   noValue: 'no key',
   timeouts: (ms: number, seconds: number) => `heartbeat ${ms} ms · election timeout ${seconds} s`,

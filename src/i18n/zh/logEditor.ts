@@ -72,5 +72,5 @@ export const logEditor: typeof english = {
   runNeedsEveryLog: '运行需要每个节点的日志。请把 ? 换成具体的日志。',
   termTooHigh: (most) => `运行的初始任期最大为 ${most}。`,
   runTitle: '来自日志编辑器',
-  started: '点击某个节点，触发选举超时。',
+  started: '选择一个节点，触发选举超时。',
 };

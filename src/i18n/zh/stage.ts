@@ -205,6 +205,7 @@ export const stage: typeof english = {
   oldValue: '旧值',
   noKey: (key) => `${key} 不存在`,
   missingKey: (key) => `缺少 ${key}`,
+  noKeyShort: (key) => `无 ${key}`,
   noValue: '无此 key',
   timeouts: (ms, seconds) => `心跳间隔 ${ms} ms · 选举超时 ${seconds} 秒`,
   preVoteSetting: (isOn) => `PreVote：${isOn ? '开启' : '关闭'}`,

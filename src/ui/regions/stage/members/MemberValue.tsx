@@ -118,11 +118,12 @@ function valueParts(
     pendingValue === undefined ? short(value ?? '', note) : `${short(pendingValue, '?', hasBoth ? width * 0.6 : width)}?`;
   const before = hasBoth ? `${endRightToLeft(short(value, `→${newest}`))}→` : '';
   const isMissing = value === undefined && pendingValue === undefined;
+  const missingText = isValueOld ? messages.missingKey : messages.noKey;
   const chars = [...followedKey].slice(-20);
   const endings = chars.slice(5).map((_, i) => `…${chars.slice(i + 1).join('')}`);
   const key =
     [followedKey, ...shorterPaths(followedKey), ...endings]
-      .map((each) => (isMissing ? messages[isValueOld ? 'missingKey' : 'noKey'](each) : `${endRightToLeft(each)}=`))
+      .flatMap((each) => (isMissing ? [missingText(each), messages.noKeyShort(each)] : `${endRightToLeft(each)}=`))
       .find((each) => fits(each + before + newest + note, width / 1.03, layout)) ?? (isMissing ? messages.noValue : '');
   return [key + before, newest, note];
 }
