@@ -8,8 +8,8 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { drop, inPage, openUnseeded, pauseWhenReady, replacing, storedKeys, typeLine } from './helpers.ts';
-import { backToLessonButton, openFromCatalog, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
+import { drop, inPage, openUnseeded, pauseWhenReady, ready, replacing, typeLine } from './helpers.ts';
+import { backToLessonButton, openFromCatalog, openTutorialRow, phoneTab } from './navigation.ts';
 
 const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 const HEADERS = {
@@ -44,7 +44,6 @@ async function expectAfterReload(page: Page, name: string): Promise<void> {
 
 async function startOwnRun(page: Page): Promise<void> {
   await openUnseeded(page);
-  await whenAutosaving(page);
   await inPage(page, (run) => run.act({ type: 'crash', member: 5 }));
 }
 
@@ -102,7 +101,7 @@ for (const query of ['?', '?seed=7&'])
     await page.locator('[data-action="takeOver"]').click();
     await typeLine(page, 'put mine 1');
     await expect.poll(typed).toHaveLength(1);
-    await expect.poll(() => storedKeys(page, 'etcdscope.branches', 'trees')).not.toEqual([]);
+    await ready(page);
     await page.goto(`./${query}lesson=L05`);
     await expectLesson('L05');
     await page.goBack();

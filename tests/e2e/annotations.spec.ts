@@ -9,7 +9,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
-import { actionButton, linkField, openShare, toasts, undoButton, whenAutosaving } from './navigation.ts';
+import { actionButton, linkField, openShare, tabName, toasts, undoButton } from './navigation.ts';
 import { pointersOf } from './pointers.ts';
 
 /** Adds a note at the playhead. */
@@ -85,10 +85,8 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await advanceBy(page, SECOND / 4);
   await addNote(page, 'Here it ends.');
   const second = (await playhead(page)) - 1;
-  const tab = await whenAutosaving(page);
-  await expect
-    .poll(async () => (await storedValue(page, 'etcdscope', 'places', tab)) ?? {})
-    .toHaveProperty('about.marks.length', 2);
+  await ready(page);
+  expect(await storedValue(page, 'etcdscope', 'places', await tabName(page))).toHaveProperty('about.marks.length', 2);
   await page.reload();
   await ready(page);
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
@@ -170,10 +168,6 @@ test('a run that diverges from its saved digests says from when', async ({ page 
   await drop(page, 'same.etcdscope.json', Buffer.from(file));
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await ready(page);
-  // After these queries the page's own check has finished too, without a warning.
-  await inPage(page, async (run) => {
-    for (let i = 0; i < 10; i++) await run.query('resultDigest', run.live());
-  });
   await expect(toasts(page)).not.toContainText('differently');
   // As if saved by a release that had another result at six seconds.
   const other = file.replace(/("at": 6, "digest": "1:)\w{4}/, '$10000');

@@ -11,7 +11,7 @@ import { releasedLesson } from '../released/course.ts';
 import { seedsOf } from '../scale.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';
-import { chooseMenuItem, learnButton, linkField, whenAutosaving } from './navigation.ts';
+import { chooseMenuItem, learnButton, linkField } from './navigation.ts';
 import { slowDownPlayback } from './realTime.ts';
 
 const QUESTIONS = 3;
@@ -115,7 +115,6 @@ test('a submission from either tab holds everything that was done in both', asyn
           await showHandIn(tab);
           await nameField(tab).fill(model.name);
         } else {
-          await whenAutosaving(tab);
           await tab.reload();
           await expect(button(tab, 'Tasks')).toBeVisible();
         }

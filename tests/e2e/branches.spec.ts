@@ -17,6 +17,7 @@ import {
   openUnseeded,
   pause,
   pauseWhenReady,
+  ready,
   runLine,
   SECOND,
   storedValue,
@@ -31,6 +32,7 @@ import {
   openView,
   recoverButton,
   savedRunList,
+  tabName,
   toasts,
   undoButton,
 } from './navigation.ts';
@@ -50,18 +52,16 @@ async function stopInPast(page: Page): Promise<void> {
   await waitForBranch(page);
 }
 
-/** The tab's id, under which its run is autosaved. */
-const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
-
 /**
- * Waits until the run and its branch tree are committed. A tab that closes may lose a write in progress.
+ * Checks that an idle page has committed the run and its branch tree. A tab that closes may lose a write in progress.
  * @param present the active branch
  */
-async function waitUntilStored(page: Page, present: number): Promise<void> {
-  const tab = await tabId(page);
+async function expectStored(page: Page, present: number): Promise<void> {
+  await ready(page);
+  const tab = await tabName(page);
   const live = await inPage(page, (run) => run.live());
-  await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live });
-  await expect.poll(() => storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
+  expect(await storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live });
+  expect(await storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
 }
 
 /**
@@ -73,7 +73,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
   await advanceBy(page, seconds * SECOND);
   const old = await digests(page);
   await stopInPast(page);
-  await waitUntilStored(page, 2);
+  await expectStored(page, 2);
   await openView(page, 'timeline');
   const tree = branchList(page);
   return { old, tree };
@@ -220,7 +220,7 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
   // A switch of branches is stored too.
   await second.tree.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
   await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not crashed/);
-  await waitUntilStored(other, 1);
+  await expectStored(other, 1);
   await resetTab(other);
   // A tab counts as open until the browser has released its Web Lock.
   await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);

@@ -9,7 +9,7 @@ import { expect, type Locator } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { chooseClusterSize, menuButton, openClassSetup, whenAutosaving } from './navigation.ts';
+import { chooseClusterSize, menuButton, openClassSetup } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
@@ -126,7 +126,6 @@ test('PageDown alone goes through a lesson, past its question and on to the next
   });
 
   await test.step('after a reload, End class returns to the teacher’s cluster', async () => {
-    await whenAutosaving(page);
     await page.reload();
     await expect(lesson).toBeVisible();
     await page.getByRole('button', { name: 'End class' }).click();

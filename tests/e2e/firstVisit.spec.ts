@@ -8,7 +8,7 @@
 import { expect } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
-import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, storedKeys } from './helpers.ts';
+import { advanceBy, boxOf, inPage, openPage, pauseWhenReady, ready } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
@@ -33,7 +33,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
     run.act({ type: 'crash', member: 4 });
     await run.advanceTo(run.live() + 1_000);
   });
-  await expect.poll(() => storedKeys(page, 'etcdscope', 'places'), 'autosave has started').not.toEqual([]);
+  await ready(page);
   await page.reload();
   await pauseWhenReady(page);
   await expect(task).toBeVisible();

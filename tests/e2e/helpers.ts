@@ -79,7 +79,7 @@ export async function replacing(page: Page, action: () => Promise<unknown>): Pro
   await pauseWhenReady(page);
 }
 
-/** Waits until the run is ready and the page is idle, with its console loaded. A run that plays keeps playing. */
+/** Waits until the run is ready and the page is idle: see `whenIdle` in docs/scripting.md. A run that plays keeps playing. */
 export async function ready(page: Page): Promise<void> {
   // Usually the run is ready already, and one evaluation is much cheaper than `waitForFunction`. A navigation may interrupt it.
   if (await page.evaluate(whenIdleIfReady).catch(() => false)) return;
@@ -352,9 +352,9 @@ export async function storedValue(page: Page, database: string, store: string, k
   return (await readStore(page, database, store, key))[0];
 }
 
-/** Keeps a transaction open on an IndexedDB object store, so that the page's writes to it are lost when the page unloads. */
+/** Keeps a transaction open on an IndexedDB object store, so that the page's writes to it are lost. It is never idle again. */
 export async function blockStoreWrites(page: Page, database: string, store: string): Promise<void> {
-  await expect.poll(() => storedKeys(page, database, store)).not.toEqual([]);
+  await ready(page);
   await page.evaluate(
     async ([name, storeName]) => {
       const opening = indexedDB.open(name);

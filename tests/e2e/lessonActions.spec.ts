@@ -11,7 +11,7 @@ import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded } from './helpers.ts';
 import { builtInLesson, continueLessonAt, skipPlaybackTo } from './lessonFixtures.ts';
-import { actionButton, leaveLessonButton, openFromCatalog, whenAutosaving } from './navigation.ts';
+import { actionButton, leaveLessonButton, openFromCatalog } from './navigation.ts';
 
 test('a step’s action on the stage advances the lesson, whose cluster is the user’s at the end', async ({ page }) => {
   const lesson = page.locator('[data-lesson]');
@@ -33,7 +33,6 @@ test('a step’s action on the stage advances the lesson, whose cluster is the u
     await plainNext.click();
     await skipTo(2);
     await expect(next).toHaveText(/^Crash/);
-    await whenAutosaving(page);
     await page.reload();
     await expect(next).toHaveText(/^Crash/);
     await page.locator('[data-action-target]').click();

@@ -6,7 +6,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded, ready } from './helpers.ts';
-import { chooseMenuItem, openShare, whenAutosaving } from './navigation.ts';
+import { chooseMenuItem, openShare } from './navigation.ts';
 
 test('a lesson is typed key by key, survives a reload, and is never shared with a failed expect', async ({ page }) => {
   const source = page.getByRole('textbox', { name: 'The lesson’s YAML' });
@@ -15,7 +15,6 @@ test('a lesson is typed key by key, survives a reload, and is never shared with 
   const caption = page.locator('[data-marked]');
   const tabState = () => page.evaluate(() => sessionStorage.getItem('etcdscope.tab.state'));
   await openUnseeded(page);
-  await whenAutosaving(page);
 
   await test.step('a reload keeps a half-typed note, until it is cancelled', async () => {
     await page.keyboard.press('m');

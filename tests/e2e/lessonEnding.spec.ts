@@ -8,8 +8,8 @@ import { stepsOf } from '../../src/ui/learn/lessons/player/steps.ts';
 import { releasedLesson } from '../released/course.ts';
 import { expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
+import { ready } from './helpers.ts';
 import { serveReleasedLesson, walkTo } from './lessonFixtures.ts';
-import { whenAutosaving } from './navigation.ts';
 
 test('a wrong answer gets no tick until it has been reviewed', async ({ page }) => {
   const id = 'L10';
@@ -35,7 +35,7 @@ test('a wrong answer gets no tick until it has been reviewed', async ({ page }) 
 
   await page.getByRole('button', { name: 'Review question 1' }).press('Enter');
   await expect(page.locator('[data-answer][aria-pressed="false"]')).toHaveCount(answers.length);
-  await whenAutosaving(page);
+  await ready(page);
   await page.reload();
   await answer(true);
   await page.getByRole('button', { name: 'Back to your result' }).click();

@@ -7,7 +7,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
-import { openFromCatalog, panel, whenAutosaving } from './navigation.ts';
+import { openFromCatalog, panel } from './navigation.ts';
 
 test('a student picks wrongly, solves a mystery, and gives up on the next', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
@@ -24,7 +24,6 @@ test('a student picks wrongly, solves a mystery, and gives up on the next', asyn
   await pick();
   await expect(verdict).toContainText('Not the bug');
 
-  await whenAutosaving(page);
   await page.reload();
   await expect(bar).toContainText('one rule is wrong');
   await expect(rules).toBeVisible();

@@ -60,16 +60,8 @@ export const toasts = (page: Page) => page.locator('[data-toasts]');
 export const recoverButton = (page: Page) => toasts(page).getByRole('button', { name: 'Resume it' });
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
-/**
- * Waits until a page without `?seed=` has started autosave, which on a first visit may be after it is idle. An earlier reload loses
- * the run.
- *
- * @returns the name under which the tab's run is stored
- */
-export async function whenAutosaving(page: Page): Promise<string> {
-  const stored = await page.waitForFunction(() => sessionStorage.getItem('etcdscope.tab'));
-  return String(await stored.jsonValue());
-}
+/** The name under which the tab's run is autosaved. */
+export const tabName = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
 
 // Share
 

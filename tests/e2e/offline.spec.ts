@@ -15,7 +15,7 @@ import { expect } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, runLine } from './helpers.ts';
-import { chooseMenuItem, openShare, switchLanguage, whenAutosaving } from './navigation.ts';
+import { chooseMenuItem, openShare, switchLanguage } from './navigation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -130,7 +130,6 @@ test('after a deploy that deletes the old chunks, Reload installs the new versio
   const root = copyOfBuild();
   const server = await serve({ root });
   await openUnseeded(page, server.url);
-  await whenAutosaving(page);
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await runLine(page, 'put kept yes');
 

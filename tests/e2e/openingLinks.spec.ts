@@ -10,7 +10,7 @@ import { ENGLISH, OPENING_NOTICES } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
 import { holdChunks } from './heldChunks.ts';
 import { openUnseeded, ready, replacing, runLine, setInitialSettings } from './helpers.ts';
-import { leaveLessonButton, toasts, whenAutosaving } from './navigation.ts';
+import { leaveLessonButton, toasts } from './navigation.ts';
 
 const hashIn = (file: string) => /#assignment=\S+/.exec(readFileSync(`tests/released/recorded/1fda3903/${file}`, 'utf8'))?.[0];
 const members = (page: Page) => page.locator('[data-stage-member], [data-first-member]');
@@ -62,7 +62,6 @@ test('a script has its API at the load event, and its run takes the place of the
 
 test('leaving a linked lesson leads to the run that the tab had before', async ({ page }) => {
   await openUnseeded(page);
-  await whenAutosaving(page);
   await runLine(page, 'put color blue');
   await page.goto('./?lesson=L02');
   await expect(leaveLessonButton(page)).toBeVisible();

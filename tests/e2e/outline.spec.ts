@@ -85,9 +85,7 @@ test('every Tab stop can be seen and heard, with a console and a partition, and 
   for (const view of ['store', 'sequence', 'timeline', 'events', 'rules'] as const) {
     await openView(page, view);
     await ready(page);
-    // The answer to a view's first query replaces some of its Tab stops.
-    await expect(viewContent(page, view)).not.toContainText(ENGLISH.panels.loading);
-    if (view === 'rules') await expect(page.locator('[data-has-decision]')).toBeVisible();
+    expect(await viewContent(page, view).textContent(), 'an idle page has its answers').not.toContain(ENGLISH.panels.loading);
     if (view === 'events') await expectOutline(page, [headings.view, ENGLISH.workbench.tabs.events]);
     await expectGoodTabStops(page);
   }

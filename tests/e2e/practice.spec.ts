@@ -9,7 +9,7 @@ import { lastAnnouncement } from './announcements.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import { boxOf, inPage, openUnseeded } from './helpers.ts';
-import { showAllPractice, whenAutosaving } from './navigation.ts';
+import { showAllPractice } from './navigation.ts';
 
 test('practice explains a wrong answer, shows its run, and continues where it was', async ({ page }) => {
   const seed = [...Array(100).keys()].find((each) => nextExercise(each, GENERATOR_1_KINDS, []).kind === 'append') ?? 0;
@@ -50,7 +50,6 @@ test('practice explains a wrong answer, shows its run, and continues where it wa
     await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
     await expect(page.locator('[data-region="unsafe"]')).toHaveCount(0);
     expect(await inPage(page, (run) => run.state().playing)).toBe(false);
-    await whenAutosaving(page);
     await page.reload();
     await expect(page.locator(`[data-rule="${rule}"][data-outcome="decided"]`)).toHaveText(explanation);
     await page.getByRole('button', { name: 'Back to practice' }).click();

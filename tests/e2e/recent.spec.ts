@@ -44,9 +44,9 @@ import {
   recoverButton,
   runNameField,
   savedRunList,
+  tabName,
   toastUndoButton,
   undoButton,
-  whenAutosaving,
 } from './navigation.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -111,7 +111,6 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     mayKeepUnused ||= before === undefined && ['row', 'scene', 'lesson'].includes(step);
     if (replace !== undefined) await replacing(page, replace);
     else if (step === 'reload') {
-      await whenAutosaving(page);
       await reload(page);
       await expect.poll(async () => (await commandNamesOf(page))[0], failureContext).toBe(before);
     } else if (step === 'undo') {
@@ -164,7 +163,6 @@ test('the way back leads to a cluster that was started by hand in the tutorial, 
   await replacing(page, () => openTutorialRow(page, 9));
   await replacing(page, () => typeLine(page, 'nohup ./etcd &'));
   await enterCommand(page, 'newer');
-  await whenAutosaving(page);
   await reload(page);
   await replacing(page, () => nextTutorialRow(page));
   await reload(page);
@@ -180,7 +178,6 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await openView(page, 'timeline');
   const branches = branchList(page).getByRole('listitem');
   await expect(branches).toHaveCount(2);
-  await whenAutosaving(page);
   await page.goto('about:blank');
   await page.goto(`./${smallLink()}`);
   await ready(page);
@@ -203,7 +200,7 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
   await context.addInitScript(removeSecureApis);
   await openUnseeded(page);
   await runLine(page, 'put mine shared');
-  const name = await whenAutosaving(page);
+  const name = await tabName(page);
   const tabs = [page];
   for (const i of [0, 1]) {
     const original = tabs[i] ?? page;
@@ -218,7 +215,7 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
     await reload(tab);
     expect(await commandNamesOf(tab)).toEqual(['shared', `tab${i}`]);
   }
-  expect(await whenAutosaving(page)).toBe(name);
+  expect(await tabName(page)).toBe(name);
   expect(await storedKeys(page, 'etcdscope', 'places')).toHaveLength(3);
 });
 
@@ -239,7 +236,6 @@ test('failed writes are retried, and the messages about them are true', async ({
     };
   });
   await openUnseeded(page);
-  await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
   const faults = ['throw', 'abort', 'close'];
   for (const fault of faults) {
     await page.evaluate((value) => sessionStorage.setItem('fault', value), fault);
@@ -262,7 +258,6 @@ test('failed writes are retried, and the messages about them are true', async ({
 test('a seeded page starts fresh at every load, with the edited run one click away and listed once', async ({ page }) => {
   await openUnseeded(page, './?seed=7');
   await enterCommand(page, 'seeded');
-  await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
   for (let i = 0; i < 2; i++) {
     await reload(page);
     expect(await commandNamesOf(page)).toEqual([]);
@@ -286,7 +281,6 @@ test('work survives a simulator failure, and a database that opens only later', 
   });
   await openUnseeded(page);
   await runLine(page, 'put mine first');
-  await whenAutosaving(page);
   await reload(page);
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
   await advanceBy(page, SECOND);

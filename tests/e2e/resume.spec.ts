@@ -22,12 +22,11 @@ import {
   sessionTab,
   typeLine,
 } from './helpers.ts';
-import { actionButton, chooseMenuItem, newSessionButton, openConsole, toasts, undoButton, whenAutosaving } from './navigation.ts';
+import { actionButton, chooseMenuItem, newSessionButton, openConsole, toasts, undoButton } from './navigation.ts';
 
 const leaseCount = (page: Page) => inPage(page, (run) => run.frame().leases.length);
 
 async function reload(page: Page): Promise<void> {
-  await whenAutosaving(page);
   await page.reload();
   await pauseWhenReady(page);
 }

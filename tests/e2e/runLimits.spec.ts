@@ -7,13 +7,11 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { drop, inPage, openUnseeded, pauseWhenReady, SECOND } from './helpers.ts';
-import { whenAutosaving } from './navigation.ts';
 
 const fileOf = (fields: object) => Buffer.from(JSON.stringify({ format: 'etcdscope run 2', ...fields }));
 
 test('a run beyond an hour opens, and the row budget refuses a file or pauses the run', async ({ page }) => {
   await openUnseeded(page);
-  await whenAutosaving(page);
 
   await test.step('beyond an hour, by file and by reload', async () => {
     await drop(page, 'long.json', fileOf({ scenario: { members: 1 }, journal: [{ at: 5, stop: 1 }], end: 3_601 }));

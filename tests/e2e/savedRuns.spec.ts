@@ -38,9 +38,15 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   expect(lines.map(({ kind }) => kind)).toEqual(['echo', 'hint']);
   await openMyRuns(page);
   await runNameField(page).fill('n2 is <b>down</b> 了');
-  await page.keyboard.press('Enter');
+  await runNameField(page).evaluate((field: HTMLInputElement) => {
+    for (let press = 0; press < 2; press++) field.form?.requestSubmit();
+  });
   const savedRunButton = savedRunList(page).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
   await expect(savedRunButton).toBeVisible();
+  // Neither a second submission during the first, nor one after it, adds a run.
+  await page.keyboard.press('Enter');
+  await ready(page);
+  expect(await savedRunButton.count()).toBe(1);
 
   await openPage(page, { seed: 3 });
   expect(await stateOf(page)).not.toEqual(saved);

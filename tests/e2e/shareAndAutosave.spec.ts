@@ -35,16 +35,7 @@ import {
   storedValue,
   typeLine,
 } from './helpers.ts';
-import {
-  linkField,
-  openSecondConsole,
-  openShare,
-  shareLink,
-  toasts,
-  toastUndoButton,
-  undoButton,
-  whenAutosaving,
-} from './navigation.ts';
+import { linkField, openSecondConsole, openShare, shareLink, tabName, toasts, toastUndoButton, undoButton } from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -90,7 +81,6 @@ function summaryOf(page: Page): Promise<RunSummary> {
 }
 
 async function reload(page: Page): Promise<void> {
-  await whenAutosaving(page);
   await page.reload();
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
@@ -272,7 +262,8 @@ async function openBusyRun(page: Page): Promise<void> {
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
   await drop(page, 'busy.json', Buffer.from(JSON.stringify(busy)));
   await page.waitForFunction(() => window.etcdscope?.run().live() === 10_000_000);
-  await expect.poll(() => storedKeys(page, 'etcdscope', 'checkpoints')).toHaveLength(1);
+  await ready(page);
+  expect(await storedKeys(page, 'etcdscope', 'checkpoints')).toHaveLength(1);
   await advanceBy(page, SECOND);
 }
 
@@ -384,7 +375,6 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
 
   await test.step('a link opened in a tab that had a run keeps that run for Undo', async () => {
     const own = await summaryOf(page);
-    await whenAutosaving(page);
     await page.goto('about:blank');
     await page.goto(preparedLink());
     await expect(toasts(page)).toContainText('Opened a run');
@@ -414,8 +404,8 @@ test('each tab autosaves its own run, also if it is a duplicate', async ({ page,
   await advanceBy(page, 2 * SECOND);
   const first = await summaryOf(page);
   // A duplicate reads the run from the database.
-  const tab = await whenAutosaving(page);
-  await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live: first.live });
+  await ready(page);
+  expect(await storedValue(page, 'etcdscope', 'places', await tabName(page))).toMatchObject({ live: first.live });
   // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
   const [second] = await Promise.all([context.waitForEvent('page'), page.evaluate(() => void window.open('./'))]);
   await ready(second);

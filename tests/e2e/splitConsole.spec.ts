@@ -28,7 +28,7 @@ import {
   openConsole,
   openFromCatalog,
   openSideConsoles,
-  whenAutosaving,
+  splitConsole,
 } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
@@ -70,7 +70,6 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await right.getByRole('textbox').press('Control+\\');
   await expect(left.getByRole('textbox')).toBeFocused();
 
-  await whenAutosaving(page);
   await page.reload();
   await ready(page);
   await expect(left).toHaveAttribute('data-active');
@@ -88,10 +87,27 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   });
 });
 
+test('three consoles in one of two panes leave each tab and + in view', async ({ page }) => {
+  await openPage(page);
+  await typeLine(page, 'watch k');
+  await splitConsole(page);
+  for (const line of ['watch k', 'watch k --prefix']) {
+    await typeLine(page, line);
+    await newSessionButton(page).click();
+  }
+  await typeLine(page, 'put k v');
+  await advanceBy(page, SECOND);
+  for (const client of [2, 3, 4]) await expect(sessionTab(page, client)).toBeInViewport({ ratio: 0.98 });
+  for (let more = 0; more < 3; more++) {
+    await expect(newSessionButton(page)).toBeInViewport({ ratio: 0.98 });
+    await newSessionButton(page).click();
+  }
+  await expect(sessionTab(page, 6), 'a mouse can reach the tab before the active one').toBeInViewport({ ratio: 0.4 });
+});
+
 test('a high window opens the console, and a watch that is left stays in view where there is room', async ({ page }) => {
   const logs = page.getByRole('log');
   const reload = async () => {
-    await whenAutosaving(page);
     await page.reload();
     await ready(page);
     await expect(prompt(page)).toBeVisible();

@@ -9,7 +9,7 @@ import { lastAnnouncement } from './announcements.ts';
 import { test } from './fixtures.ts';
 import { headline, largeLine, smallLine } from './headline.ts';
 import { advanceBy, inPage, logCell, openUnseeded, ready, SECOND, stageMember } from './helpers.ts';
-import { actionButton, whenAutosaving } from './navigation.ts';
+import { actionButton } from './navigation.ts';
 import { findTextDefects } from './textDefects.ts';
 
 async function stepTo(page: Page, rule: string): Promise<void> {
@@ -40,7 +40,6 @@ test('a commit has its own lines, is marked in both kinds of log, and is still t
   await expect.poll(() => lastAnnouncement(page)).toBe(`${statement} ${reason}`);
   await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
 
-  await whenAutosaving(page);
   await page.reload();
   await ready(page);
   await expect(largeLine(page)).toHaveText(statement);
@@ -48,7 +47,6 @@ test('a commit has its own lines, is marked in both kinds of log, and is still t
   await test.step('the step of a phase in the past is there after a reload too', async () => {
     await page.locator('[data-phase="asked"]').click();
     await expect(headline(page)).toHaveAttribute('data-step', 'forwarding');
-    await whenAutosaving(page);
     await page.reload();
     await ready(page);
     await expect(headline(page)).toHaveAttribute('data-step', 'forwarding');

@@ -182,10 +182,10 @@ test('a read is not filled like a write, and its result stays in view while a ve
   const fillOf = (emphasis: string) =>
     chart.locator(`[data-emphasis="${emphasis}"]`).evaluate((bar) => getComputedStyle(bar).getPropertyValue('--fill'));
   for (const key of 'abcdefgh') await runLine(page, `put ${key} 1`);
-  await expect(chart.locator('[data-request]')).toContainText('put h');
+  await ready(page);
   const written = await fillOf('written');
   await runLine(page, 'get h');
-  await expect(chart.locator('[data-request]')).toContainText('get h');
+  await ready(page);
   expect.soft(await fillOf('read')).not.toBe(written);
 
   await chart.locator('[data-emphasis="read"]').click();

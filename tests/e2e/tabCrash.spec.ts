@@ -6,7 +6,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND, storedValue } from './helpers.ts';
-import { recoverButton, toasts, whenAutosaving } from './navigation.ts';
+import { recoverButton, tabName, toasts } from './navigation.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');
@@ -22,7 +22,7 @@ test('the run of a crashed tab continues in a new one', async ({ page, context }
   await advanceBy(page, SECOND);
   const before = await summaryOf(page);
   // Autosave must write while the page is paused, because a crash fires no unload event.
-  const tab = await whenAutosaving(page);
+  const tab = await tabName(page);
   await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live: before.live });
   const session = await context.newCDPSession(page);
   const crashed = page.waitForEvent('crash');

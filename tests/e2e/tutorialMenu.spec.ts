@@ -6,7 +6,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { inPage, openUnseeded, typeLine } from './helpers.ts';
-import { nextTutorialRow, openTutorial, openTutorialRow, whenAutosaving } from './navigation.ts';
+import { nextTutorialRow, openTutorial, openTutorialRow } from './navigation.ts';
 
 const primary = (page: Page, action: string) => page.locator(`[data-row-action="${action}"]`);
 
@@ -43,7 +43,6 @@ test('the article’s commands run from wget to the watch in one transcript, whi
     await openTutorialRow(page, 47);
     const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
     await expect(marked).toBeInViewport();
-    await whenAutosaving(page);
     await page.reload();
     await expect(marked).toBeInViewport();
   });

@@ -28,6 +28,7 @@ import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { classRecord } from '../learn/classroom/storedClass.ts';
 import { playLessonFiles } from '../learn/lessons/openLesson.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
+import { trackStorage } from '../persistence/pendingStorage.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
 import { readTab } from '../persistence/storedTab.ts';
@@ -133,7 +134,7 @@ else if (canStart) {
     const rendered = render(linkOpened);
     window.etcdscope = createScriptingApi(app, rendered);
     const startAutosave = async () => {
-      await Promise.all([whenStarted(first), rendered.then(afterFirstPaint)]);
+      await Promise.all([whenStarted(first), trackStorage(rendered.then(afterFirstPaint))]);
       await enableAutosave(app, resumes);
       // From now on, a reload continues the run.
       if (preset !== undefined && givenSeed === undefined) removeUrlParams(['preset']);

@@ -8,6 +8,7 @@ import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/aut
 import { readTree } from '../persistence/branchDb.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
+import { trackStorage } from '../persistence/pendingStorage.ts';
 import { type OpenedRun, reopenRun } from '../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { acquireTabName, previousTabName } from '../persistence/tabName.ts';
@@ -94,17 +95,22 @@ export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promi
   const previousName = previousTabName();
   for (let failureCount = 1; ; failureCount++) {
     try {
-      const db = await openDb(() => acquireTabName(undefined));
-      // The key refers to the branches of the stored run, unless the new run has already branched.
-      if (app.branches.getState().tree === undefined) WEB_STORAGE.branchTreeKey.write(undefined);
-      const stored = previousName === undefined ? undefined : await db.read(previousName);
-      if (previousName !== undefined && stored !== undefined) await keepStoredRun(app, previousName, stored);
+      const db = await trackStorage(openForNewRun(app, previousName));
       return startAutosave(app, db, { isNewTab });
     } catch {
       reportWrite(app, 'run', failureCount, false);
       await new Promise((resolve) => setTimeout(resolve, retryDelayMs(failureCount)));
     }
   }
+}
+
+async function openForNewRun(app: AppServices, previousName: string | undefined): Promise<AutosaveDb> {
+  const db = await openDb(() => acquireTabName(undefined));
+  // The key refers to the branches of the stored run, unless the new run has already branched.
+  if (app.branches.getState().tree === undefined) WEB_STORAGE.branchTreeKey.write(undefined);
+  const stored = previousName === undefined ? undefined : await db.read(previousName);
+  if (previousName !== undefined && stored !== undefined) await keepStoredRun(app, previousName, stored);
+  return db;
 }
 
 /** Makes the tab's stored run, and the recent runs that preceded it, reachable through "Back to my cluster". */
@@ -118,10 +124,9 @@ async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promis
 /** Also adds the runs of closed tabs to the recent runs. If that fails, they stay where they are until the next visit. */
 async function startAutosave(app: AppServices, db: AutosaveDb, { isRestored = false, isNewTab = false } = {}): Promise<void> {
   autosave(app, db, isRestored);
-  const manager = await loadRecentManager(app);
+  const manager = await trackStorage(loadRecentManager(app));
   if (manager === undefined) return;
-  await archiveClosedTabs(db, manager)
-    .then(() => (isNewTab ? offerClosedTab(app, db, manager) : undefined))
-    .catch(() => undefined);
+  const archiving = archiveClosedTabs(db, manager).then(() => (isNewTab ? offerClosedTab(app, db, manager) : undefined));
+  await trackStorage(archiving).catch(() => undefined);
   manager.refresh();
 }

@@ -9,6 +9,8 @@
 import { openPlannedRun, type Run, type RunPlan } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { isComponentLoading } from '../core/lazy/lazyComponent.tsx';
+import { hasPendingQuery } from '../core/playhead/useHistoryQuery.ts';
+import { flushAutosave, hasPendingStorage } from '../persistence/pendingStorage.ts';
 import { replaceRun } from '../session/replaceRun.ts';
 
 export interface ScriptingApi {
@@ -21,8 +23,9 @@ export interface ScriptingApi {
   /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
   paints(): number;
   /**
-   * Resolves when the run has started or failed, a paused run has no work in progress, lazy components such as the console are on
-   * the page, and a frame has been painted. A hidden tab paints no frames, so there it waits until the tab is shown.
+   * Resolves when the run has started or failed, autosave has started, lazy components such as the console are on the page,
+   * and a frame has been painted. A paused run has also finished its work, its queries are answered and shown, and it is stored. A
+   * hidden tab paints no frames, so there it waits until the tab is shown.
    */
   whenIdle(): Promise<void>;
 }
@@ -59,11 +62,21 @@ export function createScriptingApi(app: AppServices, rendered: Promise<void>): S
           run.whenIdle().then(() => true),
           afterNextPaint().then(() => phase === 'ready' && playing),
         ]);
+        // An answer is rendered in the next frame, where it may lead to another query.
+        const wasBusy = pollPendingWork(run);
         await afterNextPaint();
-        if (isSettled && run === runs.getState().run && !isComponentLoading()) return;
+        if (isSettled && run === runs.getState().run && !wasBusy && !pollPendingWork(run)) return;
       }
     },
   };
+}
+
+/** Saves a paused run now, and returns whether the page waits for anything. A playing run queries without end. */
+function pollPendingWork(run: Run): boolean {
+  const isPaused = !run.state().playing;
+  if (isPaused) flushAutosave();
+  const awaitsAnswer = isPaused && (run.isQuerying() || hasPendingQuery(run));
+  return awaitsAnswer || hasPendingStorage() || isComponentLoading();
 }
 
 function afterNextPaint(): Promise<void> {

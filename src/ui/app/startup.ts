@@ -8,6 +8,7 @@ import type { AppServices } from '../core/appContext.tsx';
 import { whenStarted } from '../core/stores/runs.ts';
 import { REDUCED_MOTION } from '../core/theme/mediaQueries.ts';
 import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
+import { trackStorage } from '../persistence/pendingStorage.ts';
 import { removeUrlParams } from '../persistence/removeUrlParams.ts';
 import { beginOpenRequest } from '../session/openRequests.ts';
 import { initialRunSource } from './initialRunSource.ts';
@@ -69,7 +70,7 @@ export function respectReducedMotion(run: Run): void {
  * @param isNewTab offers the run of a closed tab
  */
 export function enableAutosave(app: AppServices, isNewTab: boolean): Promise<void> {
-  return import('./restoreTab.ts').then(
+  return trackStorage(import('./restoreTab.ts')).then(
     ({ autosaveNewRun }) => autosaveNewRun(app, isNewTab),
     () => app.actions.reportStorageUnavailable(), // offline
   );

@@ -1,5 +1,6 @@
 /** Autosave: polls the current run and persists its changes to IndexedDB, with periodic checkpoints. */
 
+import { deepEqual } from '../../base/index.ts';
 import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import type { Sessions } from '../core/consoles/consoles.ts';
@@ -7,6 +8,7 @@ import { whenStarted } from '../core/stores/runs.ts';
 import { userStateOf } from '../core/stores/userState.ts';
 import type { AutosaveDb, RunContext } from './autosaveDb.ts';
 import { createDigestSampler } from './digestSampler.ts';
+import { onAutosaveFlush, trackStorage } from './pendingStorage.ts';
 import { hasReplayed } from './reopenRun.ts';
 import { retryDelayMs } from './writeQueue.ts';
 import { reportWrite } from './writeStatus.ts';
@@ -14,6 +16,8 @@ import { reportWrite } from './writeStatus.ts';
 const POLL_INTERVAL_MS = 400;
 /** If only the time changes, in playback or in a drag, it is saved at this interval, because a reload can replay it. */
 const TIME_INTERVAL_MS = 2_000;
+/** An unchanged run is saved at this interval, because the time of its last write stands for the time when its tab closed. */
+const REFRESH_INTERVAL_MS = 60_000;
 /** A new checkpoint is due after this many trace rows, about half a second of replay. */
 const MAX_REPLAYED_ROWS = 20_000;
 /** After a checkpoint, wait this many times as long as it took. */
@@ -27,6 +31,7 @@ const COOLDOWN_FACTOR = 10;
 export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, maxReplayedRows = MAX_REPLAYED_ROWS): void {
   let isStored = isRestored;
   let before: readonly unknown[] = [];
+  let sessionsBefore: Sessions | undefined;
   let time: readonly number[] = [];
   let writtenAt = Number.NEGATIVE_INFINITY;
   let isWriting = false;
@@ -75,20 +80,23 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, 
       run.journal().length,
       run.pendingActions(),
       userStateOf(run).getState(),
-      sessions,
+      run.hasActed(),
+      context.awaiting,
       history.info,
       history.keys,
       history.activity,
       ...time,
     ];
-    const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
+    // The sessions are a new object at each call, whose unchanged parts keep their identity.
+    const isSame = now.every((each, i) => each === before[i]) && deepEqual(sessions, sessionsBefore) && !checkpoints.hasNew();
     if (isWriting || !canSave(run) || performance.now() < retryAt) return;
     if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);
-    if (isSame) return;
+    if (isSame && performance.now() - writtenAt < REFRESH_INTERVAL_MS) return;
     before = now;
+    sessionsBefore = sessions;
     writtenAt = performance.now();
     isWriting = true;
-    const work = db.write(run, context, checkpoints.take(run, sessions));
+    const work = trackStorage(db.write(run, context, checkpoints.take(run, sessions)));
     const settle = (failures: number) => {
       isWriting = false;
       failureCount = failures;
@@ -111,6 +119,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, 
   }
 
   setInterval(poll, POLL_INTERVAL_MS);
+  onAutosaveFlush(poll);
   // The branches of a run are written as soon as it has started, and the stored run must match them.
   app.runs.subscribe(({ run }) => void whenStarted(run).then(poll));
   window.addEventListener('pagehide', onUnload);

@@ -8,6 +8,7 @@ import type { RecentRun } from '../core/stores/recentRuns.ts';
 import { commitAll } from './atomicTransaction.ts';
 import { parseWrites, type StoredRecord, type StoredTree, serializeWrites } from './branchRecords.ts';
 import { openDatabase } from './openDatabase.ts';
+import { trackStorage } from './pendingStorage.ts';
 import { type JsonKey, WEB_STORAGE } from './storage.ts';
 import { createWriteQueue, type WriteBatch, type WriteQueue } from './writeQueue.ts';
 
@@ -24,12 +25,12 @@ const ORPHAN_LIFETIME_MS = 24 * 3_600_000;
 
 export const savedKey = (id: number): string => `saved ${id}`;
 
-async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const db = await openDatabase<Schema>('branches', (upgraded, oldVersion) => {
+function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+  const opening = openDatabase<Schema>('branches', (upgraded, oldVersion) => {
     // Versions 2 and 3 have the same records; their journals may hold the actions of versions 2 and 5 of the run format.
     if (oldVersion < 1) upgraded.createObjectStore('trees').createIndex('savedAt', 'savedAt');
   });
-  return work(db).finally(() => db.close());
+  return trackStorage(opening.then((db) => work(db).finally(() => db.close())));
 }
 
 function commit(batch: WriteBatch<StoredRecord>): Promise<void> {

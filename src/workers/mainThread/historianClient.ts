@@ -15,7 +15,7 @@ import type { Run, RunState } from './runInterface.ts';
 const SYNC_INTERVAL_MS = 500;
 
 /** `query` and `checkpointAt` sync first, so they also cover the latest events. */
-export interface HistorianClient extends Pick<Run, 'query' | 'checkpointAt'> {
+export interface HistorianClient extends Pick<Run, 'query' | 'checkpointAt' | 'isQuerying'> {
   /** Makes the historian start from a checkpoint. Call before the first sync. */
   startFrom(checkpoint: Checkpoint): void;
   /** Resolves when the part before the checkpoint has been replayed; immediately if there is no checkpoint. */
@@ -99,6 +99,7 @@ export function createHistorianClient(
   let syncing: Promise<void> | undefined;
   let lastSyncMs: number | undefined;
   let isDisposed = false;
+  let requestCount = 0;
 
   /** Rejects if the worker fails first. `Promise.race` against one shared promise would retain every response forever. */
   function unlessFailed<T>(response: Promise<T>): Promise<T> {
@@ -137,9 +138,14 @@ export function createHistorianClient(
 
   /** Syncs, then sends a request for `time`, clamped to the time that the historian has reached. */
   async function requestAt<T>(time: number, send: (control: Remote<HistorianControl>, time: number) => Promise<T>): Promise<T> {
-    await whenStarted();
-    await sync();
-    return unlessFailed(send(historian().control, Math.min(time, replayedUntil)));
+    requestCount++;
+    try {
+      await whenStarted();
+      await sync();
+      return await unlessFailed(send(historian().control, Math.min(time, replayedUntil)));
+    } finally {
+      requestCount--;
+    }
   }
 
   return {
@@ -178,6 +184,7 @@ export function createHistorianClient(
     checkpointAt: (time, calls = []) => requestAt(time, (control, at) => control.checkpointAt(at, calls)),
     query: <N extends QueryName>(name: N, time: number, ...args: QueryArgs<N>) =>
       requestAt(time, (control, at) => control.query(name, at, args)) as Promise<QueryResult<N>>, // the historian runs that query
+    isQuerying: () => requestCount > 0 && !isDisposed,
     dispose() {
       isDisposed = true;
       opened?.control[releaseProxy]();

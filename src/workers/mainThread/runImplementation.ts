@@ -378,6 +378,7 @@ export function openPageRun(
     },
     digests: bus.digests,
     query: historian.query,
+    isQuerying: historian.isQuerying,
     checkpointAt: historian.checkpointAt,
     journal: () => journal,
     pendingActions: actions.unexecuted,

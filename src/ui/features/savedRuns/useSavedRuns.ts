@@ -17,6 +17,7 @@ import { isRunFile } from '../../persistence/importExport/fileHead.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { downloadRunFile, encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
+import { trackStorage } from '../../persistence/pendingStorage.ts';
 import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
 import { useMayEvict } from '../../persistence/useMayEvict.ts';
@@ -92,12 +93,11 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
   const isCurrentEdited = app.recent.getState().infoOf(current).isEdited;
 
   useEffect(() => {
-    openSavedRunDb()
-      .then(async (opened) => {
-        setSummaries(await opened.list());
-        store.current = opened;
-      })
-      .catch(() => setSummaries('none'));
+    const listing = openSavedRunDb().then(async (opened) => {
+      setSummaries(await opened.list());
+      store.current = opened;
+    });
+    trackStorage(listing).catch(() => setSummaries('none'));
   }, []);
 
   useEffect(() => {
@@ -221,13 +221,13 @@ export function useSavedRuns(app: AppServices, dialog: 'savedRuns' | 'openRun'):
   const withChunkError =
     <A extends readonly unknown[]>(work: (...args: A) => Promise<void>) =>
     (...args: A) =>
-      work(...args).catch(() => actions.reportChunkError());
+      trackStorage(work(...args)).catch(() => actions.reportChunkError());
 
   /** Reports a failed write in the dialog. */
   const withQuotaError =
     <A extends readonly unknown[]>(work: (...args: A) => Promise<void>) =>
     (...args: A) =>
-      work(...args).catch(() => setFailure({ kind: 'full' }));
+      trackStorage(work(...args)).catch(() => setFailure({ kind: 'full' }));
 
   const close = useCallback(() => overlay.getState().close(dialog), [overlay, dialog]);
 

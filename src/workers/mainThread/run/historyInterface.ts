@@ -9,6 +9,8 @@ export interface RunHistory {
    * @example await run.query('store', run.playhead() + 1, member, prefix)
    */
   query<N extends QueryName>(name: N, time: number, ...args: QueryArgs<N>): Promise<QueryResult<N>>;
+  /** Whether a query or a checkpoint has been requested, and has not arrived. */
+  isQuerying(): boolean;
   /** Each running member's digest of its whole state at live, by ordinal - 1 ('' for a stopped one). */
   digests(): Promise<readonly string[]>;
   /** Digest of the whole trace up to live: equal for every driver of the same scenario and journal. */
