@@ -199,7 +199,7 @@ test('a session whose member was removed says so, and offers another member', as
   const reconnectButton = page.getByRole('button', { name: /^Connect to n\d$/ });
   await expect(reconnectButton).toHaveCount(0);
   await openSecondConsole(page);
-  await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2');
+  await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2, client 2');
   await expect(prompt(page)).toHaveAttribute('placeholder', 'n2 was removed from the cluster.');
   // A command sent anyway gets a hint that explains the timeout.
   await typeLine(page, 'get a');
@@ -208,7 +208,7 @@ test('a session whose member was removed says so, and offers another member', as
     .poll(async () => (await consoleLines(page)).at(-1)?.text)
     .toMatch(/^n2 had been removed from the cluster\. To fix this, connect to n\d\.$/);
   await reconnectButton.click();
-  await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2]$/);
+  await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2], client 2$/);
   expect(await runLine(page, 'put a 1')).toEqual(['OK']);
 });
 
