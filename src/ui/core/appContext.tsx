@@ -1,5 +1,5 @@
 /** The app's stores and services, created once per page and passed down by React context. None of them is a module singleton. */
-import { createContext, type ReactNode, useContext } from 'react';
+import { createContext, type ReactNode, useContext, useSyncExternalStore } from 'react';
 import { assert, deepEqual } from '../../base/index.ts';
 import type { ClientName, Messages } from '../../i18n/index.ts';
 import { revisionOfEntry } from '../../view/index.ts';
@@ -184,10 +184,18 @@ export function createAppServices(
 }
 
 const AppContext = createContext<AppServices | undefined>(undefined);
+/** Every selector of the frame needs the run, so one subscription serves them all. */
+const RunContext = createContext<Run | undefined>(undefined);
 const MessagesContext = createContext<Messages | undefined>(undefined);
 
 export function AppProvider({ app, children }: { readonly app: AppServices; readonly children: ReactNode }) {
-  return <AppContext value={app}>{children}</AppContext>;
+  const currentRun = () => app.runs.getState().run;
+  const run = useSyncExternalStore(app.runs.subscribe, currentRun, currentRun);
+  return (
+    <AppContext value={app}>
+      <RunContext value={run}>{children}</RunContext>
+    </AppContext>
+  );
 }
 
 export function MessagesProvider({ messages, children }: { readonly messages: Messages; readonly children?: ReactNode }) {
@@ -198,6 +206,13 @@ export function useApp(): AppServices {
   const app = useContext(AppContext);
   assert(app !== undefined, 'components are rendered inside the app context provider', {});
   return app;
+}
+
+/** The current run. */
+export function useRun(): Run {
+  const run = useContext(RunContext);
+  assert(run !== undefined, 'components are rendered inside the app context provider', {});
+  return run;
 }
 
 /** The translations in the user's language: `useMessages().stage.leader`. */

@@ -5,7 +5,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../i18n/index.ts';
 import type { Frame } from '../../view/index.ts';
 import { type Run, type RunState, type Site, sitesOf } from '../../workers/index.ts';
-import { useApp } from './appContext.tsx';
+import { useApp, useRun } from './appContext.tsx';
 import type { Arrangement } from './arrangement/arrange.ts';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
 import type { Activity } from './stores/activity.ts';
@@ -25,10 +25,7 @@ import { userStateOf } from './stores/userState.ts';
 type Equal<T> = (a: T, b: T) => boolean;
 type ReadableStore<S> = Pick<StoreApi<S>, 'subscribe' | 'getState'>;
 
-/** The current run. */
-export function useRun(): Run {
-  return useRuns((runs) => runs.run);
-}
+export { useRun };
 
 export function useRuns<T>(select: (runs: Runs) => T, equal?: Equal<T>): T {
   return useStore(useApp().runs, select, equal);
