@@ -24,7 +24,10 @@ export function seekMethods(trace: TraceBuffer, actions: ActionSender, origins: 
       publisher.update({ step: step && { ...step, at: time } });
     },
     scrub(time) {
-      if (!publisher.state().isScrubbing) pause();
+      if (!publisher.state().isScrubbing) {
+        pause();
+        publisher.forceTick();
+      }
       publisher.update({ isScrubbing: true });
       jumpTo(time);
     },

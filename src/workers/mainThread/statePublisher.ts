@@ -1,30 +1,10 @@
 /**
- * Publishes run state to subscribers, throttled to 10 Hz during playback, and to 4 Hz while the run changes constantly.
- * `src/workers/README.md` has a timing diagram.
+ * Publishes run state to subscribers. While the playhead moves, all of them get the same frame at each publish tick, and
+ * `publishThrottle.ts` spaces the ticks. `src/workers/README.md` has a timing diagram.
  */
-import { type Frame, hasBusyClients, hasSameState, isValidAt } from '../../view/index.ts';
+import { type Frame, hasSameState, isValidAt } from '../../view/index.ts';
+import { isSlowMotion, tickIntervalMs } from './publishThrottle.ts';
 import type { RunState } from './runInterface.ts';
-
-/** Limits the publish ticks during playback. Animation still runs every frame. */
-interface Throttle {
-  readonly minIntervalMs: number;
-  /** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
-  readonly renderTimeMultiple: number;
-  /** This limit counts from the end of the rendering, so that even the slowest page has time for frames and input. */
-  readonly maxPauseMs: number;
-}
-
-/** A layout costs the same for one changed word as for twenty, and text cannot be read faster. */
-const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, maxPauseMs: 500 };
-/** Once every tick brings a change, no single change can be followed, so the frames matter more. */
-const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
-/** In slow motion, a change need not wait for the interval, because the log and the members must keep up with the messages. */
-const SLOW_MOTION_THROTTLE: Throttle = { minIntervalMs: 60, renderTimeMultiple: 2, maxPauseMs: 50 };
-const MAX_SLOW_MOTION_SPEED = 1 / 10;
-/** The run is busy after this many consecutive ticks with a change. */
-const BUSY_TICK_COUNT = 12;
-/** On a slow page, a tick waits for at most this long while the user clicks or types, so that the input is answered first. */
-const MAX_INPUT_WAIT_MS = 500;
 
 export interface StatePublisher {
   /** The same object until something in it changes. */
@@ -57,10 +37,6 @@ export interface StatePublisher {
   tickCount(): number;
 }
 
-function intervalOf({ minIntervalMs, renderTimeMultiple, maxPauseMs }: Throttle, renderMs: number): number {
-  return Math.max(minIntervalMs, Math.min(renderMs + maxPauseMs, renderTimeMultiple * renderMs));
-}
-
 /** @param current returns the frame to draw in a state, and its revision */
 export function createStatePublisher(
   initial: RunState,
@@ -71,10 +47,9 @@ export function createStatePublisher(
   let published = current(state).frame;
   let timed = published;
   let discrete = published;
-  /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
+  /** Browser timestamp of the latest tick, the number of ticks, and the time that the latest took to render. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
-  let intervalMs = 0;
   let renderMs = 0;
   let isFirstFrameAfterTick = false;
   /** Consecutive ticks with a change. */
@@ -155,22 +130,16 @@ export function createStatePublisher(
     },
     onAnimationFrame(nowMs, hasInput = false) {
       // The first animation frame after a tick starts when the page has finished rendering that tick.
-      if (isFirstFrameAfterTick) {
-        renderMs = nowMs - lastTickMs;
-        intervalMs = intervalOf(changedTickCount >= BUSY_TICK_COUNT ? BUSY_THROTTLE : NORMAL_THROTTLE, renderMs);
-      }
+      if (isFirstFrameAfterTick) renderMs = nowMs - lastTickMs;
       isFirstFrameAfterTick = false;
-      const inputWaitMs = hasInput && intervalMs > MAX_INPUT_WAIT_MS ? MAX_INPUT_WAIT_MS : 0;
       const latest = current(state);
-      const isSlow = state.factor <= MAX_SLOW_MOTION_SPEED && !hasBusyClients(latest.frame);
-      const waitMs = isSlow && latest.revision !== state.revision ? intervalOf(SLOW_MOTION_THROTTLE, renderMs) : intervalMs;
-      if (state.playing && nowMs - lastTickMs < waitMs + inputWaitMs) return;
+      if (nowMs - lastTickMs < tickIntervalMs({ state, published, latest, renderMs, changedTickCount, hasInput })) return;
       lastTickMs = nowMs;
       ticks++;
       isFirstFrameAfterTick = true;
       timed = latest.frame;
       const hasChanged = isChange(latest);
-      changedTickCount = hasChanged && !isSlow ? changedTickCount + 1 : 0;
+      changedTickCount = hasChanged && state.playing && !isSlowMotion(state, latest.frame) ? changedTickCount + 1 : 0;
       if (hasChanged || state.isScrubbing) publishNow({});
     },
     tickCount: () => ticks,

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunState } from '../../../src/workers/index.ts';
 import { createStatePublisher } from '../../../src/workers/mainThread/statePublisher.ts';
 import { createSceneRun } from '../../ui/inlineRun.ts';
-import { frameOf } from '../../view/buildFrame.ts';
+import { frameOf, memberOf } from '../../view/buildFrame.ts';
 
 /** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
 function fakeRun(playing: boolean, busy = 17) {
@@ -51,6 +51,17 @@ describe('during playback', () => {
     };
     expect(lastIntervalWith(undefined)).toBeLessThanOrEqual(70);
     expect(lastIntervalWith({})).toBeGreaterThanOrEqual(250);
+  });
+
+  test('busy clients slow the ticks to two a second, but do not delay an election', () => {
+    const { publisher, current, notifiedAt, run } = fakeRun(true);
+    Object.assign(current.frame, { members: [memberOf(1, '1', 1)], faults: { ...current.frame.faults, workload: {} } });
+    run(1_000);
+    const [before = 0, last = 0] = notifiedAt.slice(-2);
+    expect(last - before).toBe(510);
+    current.frame = { ...current.frame, members: [memberOf(1, '1', 1, { role: 'candidate' })] };
+    run(1_017);
+    expect(publisher.publishedFrame().members[0]?.role).toBe('candidate');
   });
 
   test('the result of an action is published in the next frame', () => {

@@ -35,7 +35,7 @@ export interface Scheduler {
  */
 export type PaintRate = 'frame' | 'second' | 'publish';
 
-/** Workers answer steps and seeks asynchronously, so the loop keeps running this long before it goes idle. */
+/** Workers answer steps and seeks asynchronously, and a drag's last tick comes late, so the loop keeps running this long. */
 const LINGER_MS = 800;
 
 /** From the start of one tick to the next. Some browsers run a frame requested this late at once, others at the next refresh. */
@@ -115,7 +115,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
         }
       }
     }
-    const lingers = !run.state().isScrubbing && nowMs - awakeSince < LINGER_MS;
+    const lingers = nowMs - awakeSince < LINGER_MS;
     if (!dirty && !hasPublished && run.state().playing && maySleep())
       sleepFor(run.state().factor <= SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
     else if (dirty || run.state().playing || lingers) requestTick();

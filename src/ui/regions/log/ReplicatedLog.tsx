@@ -38,6 +38,7 @@ import { RowMarkers } from './ProgressMarkers.tsx';
 import styles from './ReplicatedLog.module.css';
 import { ReplicaCount } from './StepMarks.tsx';
 import { sizeProperties } from './sizeProperties.ts';
+import { useIsBusy } from './useIsBusy.ts';
 import { useKeyOffset } from './useKeyOffset.ts';
 import { type LogScroll, useLogLayout } from './useLogLayout.ts';
 import { useLogMarks, useRevealedRow } from './useLogMarks.ts';
@@ -90,7 +91,7 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   const offersProgress = useOffersProgress(showsProgress);
   const isOpen = scroll?.opensFolds === true;
   const mayFold = range === undefined && form !== 'belowStage' && form !== 'bare' && !isZoomed && !showsProgress && !isOpen;
-  const { layout, grid, scale, largeCells, hasBallotWords, end, folded, hidesRelevant, runs, isBusy } = useLogLayout(body, {
+  const { layout, grid, scale, largeCells, hasBallotWords, end, folded, hidesRelevant, runs } = useLogLayout(body, {
     phone,
     range,
     scroll: range === undefined ? scroll : undefined,
@@ -125,11 +126,12 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   // Beside large cells, the label and the numbers would be read as indexes. The commit bars say the same.
   const hasCommitIndexes = drawn.commit === true && (drawn.notes === true || isFreePlay) && largeCells === undefined;
   const isScrubbing = useIsScrubbing();
+  const isBusy = useIsBusy();
   // A user who works with the cells needs each to keep its entry.
   const isStreaming = (isScrubbing && overflows) || (isBusy && active === undefined && tip === undefined);
   // Hidden text is laid out too, and nobody can listen to it at these speeds.
   const isDescribed = !isScrubbing && !isStreaming;
-  const keyOffset = useKeyOffset(layout.first, isStreaming);
+  const keyOffset = useKeyOffset(layout, isStreaming, active === undefined);
   const wantsFocus = useRef(false);
   const hasFocus = useRef(false);
 
@@ -325,7 +327,8 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
           <DrawnContext value={drawnInRows}>
             {grid.groups.map((group, at) => (
               <tbody
-                key={group.label}
+                // biome-ignore lint/suspicious/noArrayIndexKey: a partition and its heal keep the rows of the first group
+                key={at}
                 data-island={group.label === '' ? undefined : group.label}
                 data-quorum={group.hasQuorum}
                 data-partly-split={grid.isPartlySplit || undefined}

@@ -19,10 +19,9 @@ import {
   type TermRun,
   termRuns,
 } from '../../../view/index.ts';
-import { useMessages } from '../../core/appContext.tsx';
+import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useArrangement, useClearedAt, useHasChallenge, useRun } from '../../core/hooks.ts';
-import { useSampledFrame } from '../../core/playhead/useSampledFrame.ts';
+import { useActivity, useArrangement, useClearedAt, useFrame, useHasChallenge, useRun } from '../../core/hooks.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { useNamed } from '../../core/selection/useMention.ts';
 import { lengthAt } from '../../core/theme/cssTokens.ts';
@@ -93,10 +92,7 @@ interface LogLayoutState {
   readonly runs: readonly TermRun[];
 }
 
-export function useLogLayout(
-  body: RefObject<HTMLElement | null>,
-  options: LogOptions,
-): LogLayoutState & { readonly isBusy: boolean } {
+export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOptions): LogLayoutState {
   const { phone, range: exact, scroll, isZoomed, isEnlarged, isFreePlay, selectedIndex, stepIndexes, markedLeaderOf } = options;
   // The text of a lesson, a note or a challenge may name any entry.
   const isLesson = useActivity(({ type }) => type === 'lesson');
@@ -184,8 +180,7 @@ export function useLogLayout(
       namedEntries,
     ],
   );
-  const { selected, isBusy } = useSampledFrame(select, deepEqual);
-  return { ...selected, isBusy };
+  return useFrame(select, deepEqual);
 }
 
 function fitsBallotWords({ members }: Frame, layout: LogLayout, width: number): boolean {
@@ -200,13 +195,20 @@ function foldedStartUp(frame: Frame, marked: readonly number[]): number {
   return end > 1 ? end : 0;
 }
 
+type LogSize = Omit<CellRoom, 'label'>;
+
+const INITIAL_SIZE: LogSize = { width: 408, height: Number.POSITIVE_INFINITY, font: 12, maxCell: 64 };
+/** A log that is shown again usually has its old size. Starting from that saves rendering every cell twice. */
+const latestSizes = new WeakMap<AppServices, LogSize>();
+
 /**
  * Measures the width of a row, and reads the smallest text size and the largest cell from their tokens.
  *
  * @param hasOwnHeight the box's height does not depend on its rows, and is measured too
  */
-function useSize(ref: RefObject<HTMLElement | null>, hasOwnHeight: boolean): Omit<CellRoom, 'label'> {
-  const [size, setSize] = useState({ width: 408, height: Number.POSITIVE_INFINITY, font: 12, maxCell: 64 });
+function useSize(ref: RefObject<HTMLElement | null>, hasOwnHeight: boolean): LogSize {
+  const app = useApp();
+  const [size, setSize] = useState(latestSizes.get(app) ?? INITIAL_SIZE);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
@@ -219,10 +221,11 @@ function useSize(ref: RefObject<HTMLElement | null>, hasOwnHeight: boolean): Omi
       const font = lengthAt(element.parentElement ?? element, '--fs-0') || 12;
       const height = hasOwnHeight ? element.clientHeight : Number.POSITIVE_INFINITY;
       const next = { width, height, font, maxCell: lengthAt(element, '--large-cell') || 64 };
+      latestSizes.set(app, next);
       setSize((now) => (deepEqual(now, next) ? now : next));
     };
     measure();
     return observeSizes([element], measure);
-  }, [ref, hasOwnHeight]);
+  }, [app, ref, hasOwnHeight]);
   return size;
 }

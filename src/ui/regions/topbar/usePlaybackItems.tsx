@@ -127,7 +127,11 @@ function Clock() {
   const run = useRun();
   const digits = useRef<HTMLSpanElement>(null);
   const isPastMarked = useIsPastMarked();
-  usePainter((shown) => writeText(digits.current, formatClock(shown.playhead())));
+  usePainter((shown) => {
+    // In a drag it changes with the other texts, so that the moves between two ticks need no layout.
+    const time = shown.state().isScrubbing ? shown.publishedFrame().time : shown.playhead();
+    writeText(digits.current, formatClock(time));
+  });
   return (
     <time className={styles.clock} data-in-past={isPastMarked || undefined} title={messages.chrome.clock} data-clock>
       <span className={styles.digits} translate="no" ref={digits} suppressHydrationWarning>

@@ -1,66 +1,78 @@
 // @vitest-environment happy-dom
-/** How little of the log changes while a busy cluster is playing. */
+/** How little of the log changes while a busy cluster is playing, and in a jump. */
 import { act } from 'react';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import type { Painter } from '../../../../src/ui/core/rendering/frameScheduler.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { DataTable } from '../../../../src/ui/regions/data/DataTable.tsx';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun, put } from '../../inlineRun.ts';
 import { createTestRoot } from '../../testRoot.ts';
 
-it('redraws twice a second and leaves the cells in their columns, until one is focused', { tags: 'long' }, async () => {
+/** Shows the log and the table of a playing run. The test supplies the animation frames. */
+async function showPlayingRun() {
   const run = createSceneRun('open');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
-  // The test supplies the frames.
   app.scheduler.attach(undefined);
-  const painters = new Set<Painter>();
-  vi.spyOn(app.scheduler, 'register').mockImplementation((painter) => {
-    painters.add(painter);
-    return () => painters.delete(painter);
-  });
   const page = document.body.appendChild(document.createElement('div'));
-  const root = createTestRoot(page);
-  const render = (hasTable: boolean) =>
-    root.render(
+  await act(async () => {
+    createTestRoot(page).render(
       <AppProvider app={app}>
         <ReplicatedLog />
-        {hasTable && <DataTable />}
+        <DataTable />
       </AppProvider>,
     );
-  await act(async () => {
-    render(false);
     run.setSpeed(1);
     run.play();
     run.animate(0);
   });
   let call = 10;
-  /** Commits 30 writes, leaves 5 more open, and paints. */
-  const load = async (paintAtMs: number) => {
-    await act(async () => {
-      for (const count of [30, 5]) {
-        for (let i = 0; i < count; i++) run.act(put(call++, 1, 'k', `${paintAtMs}`));
-        run.animate(call * 1_000);
-      }
-    });
-    await act(async () => {
-      for (const paint of painters) paint(run, paintAtMs);
-    });
+  return {
+    run,
+    page,
+    firstIndex: () => Number(page.querySelector('section')?.dataset.first),
+    firstCell: () => page.querySelector<HTMLElement>('td[data-member]'),
+    /** Commits these numbers of writes in turn, and leaves the last ones open. */
+    load: (value: string, ...counts: readonly number[]) =>
+      act(async () => {
+        for (const count of counts) {
+          for (let i = 0; i < count; i++) run.act(put(call++, 1, 'k', value));
+          run.animate(call * 1_000);
+        }
+      }),
   };
-  const firstIndex = () => Number(page.querySelector('section')?.dataset.first);
-  await load(0);
-  const element = page.querySelector<HTMLElement>('td[data-member]');
+}
+
+it('shows one moment with the table, and leaves the cells in their columns until one is focused', { tags: 'long' }, async () => {
+  const { page, firstIndex, firstCell, load } = await showPlayingRun();
+  await load('old', 30, 5);
+  const element = firstCell();
   const index = firstIndex();
-  // A table that appears later shows the log's moment.
-  await act(async () => render(true));
-  const value = () => page.querySelector('[data-key="k"] code')?.textContent;
-  await load(100);
-  expect([firstIndex(), value()]).toEqual([index, '0']);
-  await load(500);
-  expect(value()).toBe('500');
-  expect(firstIndex()).toBeGreaterThan(index + 30);
-  expect(page.querySelector<HTMLElement>('td[data-member]')).toBe(element);
+  await load('new', 5, 5);
+  expect(page.querySelector('[data-key="k"] code')?.textContent).toBe('new');
+  expect(firstIndex()).toBeGreaterThan(index + 5);
+  expect(firstCell()).toBe(element);
   await act(async () => element?.focus());
   expect(document.activeElement?.textContent).toMatch(new RegExp(`Index ${firstIndex()}, .* applied on n1`));
+});
+
+it('keeps the elements of its cells in a jump, and of its first group in a partition', { tags: 'long' }, async () => {
+  const { run, firstIndex, firstCell, load } = await showPlayingRun();
+  const advance = () => act(() => run.advanceTo(run.live() + 500_000));
+  await load('old', 40);
+  await advance();
+  const earlier = { time: run.live() - 1, index: firstIndex() };
+  await load('new', 40);
+  await advance();
+  const element = firstCell();
+  await act(async () => run.seek(earlier.time));
+  expect(firstCell()?.dataset.index).toBe(String(earlier.index));
+  expect(firstCell()).toBe(element);
+  await act(async () => {
+    run.backToLive();
+    run.act({ type: 'cut', cause: 'hand', links: [1, 2, 3, 4].flatMap((other) => [[5, other] as const, [other, 5] as const]) });
+  });
+  await advance();
+  expect(element?.closest('tbody')?.dataset.island).toBe('A');
+  expect(firstCell()).toBe(element);
 });
