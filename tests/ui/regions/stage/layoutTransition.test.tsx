@@ -23,7 +23,11 @@ function mount(animatesResize: boolean) {
   const register = vi.spyOn(app.scheduler, 'register').mockReturnValue(() => undefined);
   const page = document.createElement('div');
   const root = createTestRoot(page);
-  const Position = ({ target }: { target: StageLayout }) => yOf(useLayoutTransition(target, animatesResize));
+  const rendered: number[] = [];
+  function Position({ target }: { target: StageLayout }) {
+    rendered.push(yOf(useLayoutTransition(target, animatesResize)));
+    return rendered.at(-1);
+  }
   const after = (change: () => void) => {
     act(change);
     return Number(page.textContent);
@@ -37,7 +41,7 @@ function mount(animatesResize: boolean) {
       ),
     );
   show(TALL);
-  return { show, paintAt: (ms: number) => after(() => register.mock.lastCall?.[0](run, ms)) };
+  return { run, rendered, show, paintAt: (ms: number) => after(() => register.mock.lastCall?.[0](run, ms)) };
 }
 
 it('moves members gradually between stops, also if their labels change on the way', () => {
@@ -51,4 +55,22 @@ it('moves members gradually between stops, also if their labels change on the wa
 
 it('follows any other resize at once', () => {
   expect(mount(false).show(LOW)).toBe(yOf(LOW));
+});
+
+it('does not draw the members at their target before they have moved there', () => {
+  const { show, rendered } = mount(true);
+  show(LOW);
+  expect(rendered).not.toContain(yOf(LOW));
+});
+
+it('moves members to make room for a new one, but not after a jump of the playhead', async () => {
+  const larger = layoutStage(4, TALL.box);
+  const { run, show } = mount(false);
+  await act(() => run.advanceTo(2_000_000));
+  act(() => run.step('row'));
+  await act(() => run.whenIdle());
+  expect(show(larger)).toBe(yOf(TALL));
+  act(() => run.seek(0));
+  const largest = layoutStage(5, TALL.box);
+  expect(show(largest)).toBe(yOf(largest));
 });

@@ -3,7 +3,8 @@
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import { useApp } from '../../../core/appContext.tsx';
+import type { RunState } from '../../../../workers/index.ts';
+import { useApp, useRun } from '../../../core/appContext.tsx';
 import { useIsScrubbing } from '../../../core/hooks.ts';
 import { interpolateLayout, type StageLayout } from './layout.ts';
 
@@ -16,37 +17,47 @@ export function useTransitionMs(): number {
 /** The layout in transition to `target`, so that everything positioned by it moves together. */
 export function useLayoutTransition(target: StageLayout, animatesResize: boolean): StageLayout {
   const { scheduler } = useApp();
+  const run = useRun();
   const duration = useTransitionMs();
-  const [transition, setTransition] = useState<Transition | undefined>(undefined);
   const shown = useRef(target);
-  const layout = useMemo(
-    () => (transition?.to === target ? interpolateLayout(transition.from, target, transition.fraction) : target),
-    [transition, target],
-  );
+  // It is decided while rendering, so that the stage is not first drawn at the target and then again at the start.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `animatesResize` or `duration` alone must not restart a transition
-  useLayoutEffect(() => {
+  const transition = useMemo((): Transition | undefined => {
     const from = shown.current;
-    const isReseated = deepEqual(from.box, target.box) && (from.isMoving || seatsKey(from) !== seatsKey(target));
-    if (!(animatesResize || isReseated) || deepEqual(from.members, target.members) || duration === 0) return;
+    const isAnimated = animatesResize || (isReseated(from, target) && !isJump(run.state()));
+    return isAnimated && duration > 0 && !deepEqual(from.members, target.members) ? { from, duration } : undefined;
+  }, [target]);
+  const [progress, setProgress] = useState<{ readonly transition: Transition; readonly fraction: number }>();
+  const fraction = progress !== undefined && progress.transition === transition ? progress.fraction : 0;
+  const layout = useMemo(
+    () => (transition === undefined || fraction === 1 ? target : interpolateLayout(transition.from, target, fraction)),
+    [transition, target, fraction],
+  );
+  useLayoutEffect(() => {
+    if (transition === undefined) return;
     let since: number | undefined;
-    setTransition({ from, to: target, fraction: 0 });
     const stop = scheduler.register((_, nowMs) => {
       since ??= nowMs;
-      const left = Math.max(0, 1 - (nowMs - since) / duration);
-      if (left === 0) {
-        stop();
-        setTransition(undefined);
-      } else {
-        setTransition({ from, to: target, fraction: 1 - left ** 3 });
-        scheduler.invalidate();
-      }
+      const left = Math.max(0, 1 - (nowMs - since) / transition.duration);
+      if (left < 1) setProgress({ transition, fraction: 1 - left ** 3 });
+      if (left === 0) stop();
+      else scheduler.invalidate();
     }, 'frame');
     return () => void stop();
-  }, [target, scheduler]);
+  }, [transition, scheduler]);
   useLayoutEffect(() => {
     shown.current = layout;
   }, [layout]);
   return layout;
+}
+
+/** While paused, `hasJumped` outlasts its jump, but the preview of an action is no part of that. */
+function isJump({ hasJumped, waiting }: RunState): boolean {
+  return hasJumped && waiting.length === 0;
+}
+
+function isReseated(from: StageLayout, to: StageLayout): boolean {
+  return deepEqual(from.box, to.box) && (from.isMoving === true || seatsKey(from) !== seatsKey(to));
 }
 
 function seatsKey({ members, apart = [] }: StageLayout): string {
@@ -55,7 +66,6 @@ function seatsKey({ members, apart = [] }: StageLayout): string {
 
 interface Transition {
   readonly from: StageLayout;
-  readonly to: StageLayout;
-  /** Progress, 0 … 1. */
-  readonly fraction: number;
+  /** In ms. */
+  readonly duration: number;
 }

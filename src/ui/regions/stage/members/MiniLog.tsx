@@ -1,10 +1,9 @@
 /** The end of a member's log: a few cells with their terms, filled as in the Raft log, their indexes, and the commit bar. */
-import type { CSSProperties } from 'react';
+import { type CSSProperties, createContext, useContext } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
-import { type MiniCell, markAt } from '../../../../view/index.ts';
+import { type MarkedCell, type MiniCell, markAt } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useAnimatesChanges, useIsChangeAnimated } from '../../../core/playhead/useAnimatesChanges.ts';
-import { useStepMarks } from '../../../core/playhead/useStepMarks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { useDrawn } from '../../../core/views/drawnContext.ts';
 import { useHighlight } from '../../log/highlight.ts';
@@ -16,6 +15,9 @@ import { round } from '../geometry/svgPaths.ts';
 import { MarkOutline } from './MarkOutline.tsx';
 import styles from './MiniLog.module.css';
 import type { MiniLogView } from './memberView.ts';
+
+/** The cells that the step at the playhead marks. They are selected once for all members. */
+export const MarkedCellsContext = createContext<readonly MarkedCell[]>([]);
 
 interface MiniLogProps {
   readonly member: number;
@@ -62,10 +64,10 @@ type StepMarksProps = Readonly<Record<'member' | 'pitch' | 'height', number> & {
 
 /** The marks of the step at the playhead, as in the Raft log. */
 function StepMarks({ member, cells, pitch, height }: StepMarksProps) {
-  const marks = useStepMarks();
+  const markedCells = useContext(MarkedCellsContext);
   const width = pitch - GAP;
   return cells.map(({ index, fill }, i) => {
-    const mark = fill === 'omitted' ? undefined : markAt(marks.cells, member, index);
+    const mark = fill === 'omitted' ? undefined : markAt(markedCells, member, index);
     return (
       mark && (
         <g key={index} transform={`translate(${round(i * pitch)} 0)`} className={styles.mark} data-marked-index={index}>

@@ -74,7 +74,9 @@ export function planStage(request: StageRequest, layout = placeMembers(request.m
   const { listHeight, listWidth, charWidth } = request.members;
   const pastNote = request.hasPastNote ? placePastNote(layout, messages, charWidth, request.isPhone) : undefined;
   const taken = pastNote === undefined ? [] : [pastNote];
-  const partition = placePartition(network, layout, messages.stage, islandLabelKindOf(drawn), listHeight > 0, taken);
+  // The search for a label's place is too slow for each frame of a transition.
+  const labelKind = layout.isMoving ? 'none' : islandLabelKindOf(drawn);
+  const partition = placePartition(network, layout, messages.stage, labelKind, listHeight > 0, taken);
   const { lines: walls, cutLinks } = partition;
   const labels = [...taken, ...partition.captions, ...(showsMoveButtons ? moveButtonRects(layout) : [])];
   if (!request.isPhone) labels.push(maximizeButtonRect(layout));
