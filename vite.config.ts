@@ -7,6 +7,7 @@ import { buildStamp } from './scripts/build/buildStamp.ts';
 import { bundleScript } from './scripts/build/bundleScript.ts';
 import { chunkGroups } from './scripts/build/chunkGroupsPlugin.ts';
 import { PAGE_CHUNKS, WORKER_CHUNKS, WORKER_ENTRY } from './scripts/build/chunkTable.ts';
+import { compileHint } from './scripts/build/compileHintPlugin.ts';
 import { compress } from './scripts/build/compressPlugin.ts';
 import { unsplitCompilerWorker } from './scripts/build/editorTools.ts';
 import { engineIdOfSources } from './scripts/build/engineId.ts';
@@ -175,6 +176,7 @@ export default defineConfig({
   plugins: [
     sharedConfig().plugins,
     chunkGroups('index.html', PAGE_CHUNKS, sharedConfig),
+    compileHint('popups'),
     contentSecurityPolicy(),
     publishedAddress(),
     notices.collect(),
