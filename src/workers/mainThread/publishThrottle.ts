@@ -15,11 +15,11 @@ const NORMAL_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 4, m
 /** Once every tick brings a change, no single change can be followed, so the frames matter more. */
 const BUSY_THROTTLE: Throttle = { minIntervalMs: 250, renderTimeMultiple: 8, maxPauseMs: 1_200 };
 /** Busy clients change most cells of the log and the table in each tick. */
-const BUSY_CLIENTS_THROTTLE: Throttle = { ...BUSY_THROTTLE, minIntervalMs: 500 };
+const BUSY_CLIENTS_THROTTLE: Throttle = { minIntervalMs: 500, renderTimeMultiple: 16, maxPauseMs: 1_200 };
 /** In slow motion, a change need not wait for the interval, because the log and the members must keep up with the messages. */
 const SLOW_MOTION_THROTTLE: Throttle = { minIntervalMs: 60, renderTimeMultiple: 2, maxPauseMs: 50 };
 /** A user who stops dragging waits for the next tick, so even a slow page pauses only briefly. */
-const DRAG_THROTTLE: Throttle = { minIntervalMs: 100, renderTimeMultiple: 2, maxPauseMs: 100 };
+const DRAG_THROTTLE: Throttle = { ...NORMAL_THROTTLE, maxPauseMs: 120 };
 
 const MAX_SLOW_MOTION_SPEED = 1 / 10;
 /** The run is busy after this many consecutive ticks with a change, and sooner if its clients are. */
