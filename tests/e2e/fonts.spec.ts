@@ -5,6 +5,7 @@
  */
 import { expect, type Page, test } from '@playwright/test';
 import { PNG } from 'pngjs';
+import { holdFonts } from './heldFonts.ts';
 import { advanceBy, advanceUntil, openPage, SECOND, typeLine } from './helpers.ts';
 
 /** A curve that is painted again in parts may differ by this much in a colour channel. A letter in another font differs by more. */
@@ -35,22 +36,13 @@ test('fonts that arrive late give the same picture as fonts that arrive at once'
   await expect.poll(() => loadedFamilies(page)).toEqual(['Inter Variable', 'JetBrains Mono Variable']);
 
   const latePage = await context.newPage();
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  let heldCount = 0;
-  await latePage.route('**/*.woff2', async (route) => {
-    heldCount++;
-    await released;
-    await route.continue();
-  });
+  const fonts = await holdFonts(latePage);
   await showPut(latePage);
-  await expect.poll(() => heldCount, 'the page and the painter each ask for both fonts').toBe(4);
+  await expect.poll(fonts.count, 'the page and the painter each ask for both fonts').toBe(4);
   await expect(latePage.locator('[data-stage-member]')).toHaveCount(5);
   expect(await loadedFamilies(latePage)).toEqual([]);
 
-  release();
+  fonts.release();
   await expect.poll(() => largestDifference(page, latePage)).toBeLessThan(ANTIALIASING);
 });
 

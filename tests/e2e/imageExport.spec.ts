@@ -8,32 +8,19 @@ import { expect, type Page } from '@playwright/test';
 import { openImageExport, readImageTexts, saveSvg, shownTexts } from './exportedImage.ts';
 import { test } from './fixtures.ts';
 import { headline } from './headline.ts';
+import { type HeldFonts, holdFonts } from './heldFonts.ts';
 import { advanceBy, advanceUntil, allAgree, logCell, openPage, ready, SECOND, setInitialSettings, typeLine } from './helpers.ts';
 import { actionButton, openSideConsoles, pressShortcut } from './navigation.ts';
 
-/** @returns a function that lets the fonts arrive */
-async function holdFonts(page: Page): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route('**/*.woff2', async (route) => {
-    // The export's own requests are answered at once, so that its iframe could have the fonts before the page.
-    if (route.request().resourceType() === 'font') await released;
-    await route.continue();
-  });
-  return release;
-}
-
 /** Opens the export, and lets the fonts arrive once its iframe has everything else. */
-async function exportBeforeFonts(page: Page, releaseFonts: () => void): Promise<void> {
+async function exportBeforeFonts(page: Page, fonts: HeldFonts): Promise<void> {
   await openImageExport(page);
   await page.waitForFunction(() => document.querySelector('iframe')?.contentDocument?.adoptedStyleSheets.length);
   await page.evaluate(async () => {
     for (let count = 0; count < 30; count++) await new Promise(requestAnimationFrame);
   });
   await expect(page.getByRole('button', { name: 'Save as SVG' })).toBeHidden();
-  releaseFonts();
+  fonts.release();
 }
 
 /** @returns the image's texts */
@@ -49,7 +36,7 @@ async function expectTextsOfPage(page: Page, regions: readonly string[]): Promis
 }
 
 test('the first demo after its heal', async ({ page }) => {
-  const releaseFonts = await holdFonts(page);
+  const fonts = await holdFonts(page);
   await openPage(page, { waitUntil: 'domcontentloaded' });
   await actionButton(page, 'split').click();
   await advanceBy(page, 1_000);
@@ -62,7 +49,7 @@ test('the first demo after its heal', async ({ page }) => {
   await actionButton(page, 'heal').click();
   await advanceUntil(page, allAgree);
 
-  await exportBeforeFonts(page, releaseFonts);
+  await exportBeforeFonts(page, fonts);
   const contents = expect.arrayContaining(['start-up', 'discarded', 'Data', 'applied by all running']);
   expect(await expectTextsOfPage(page, ['statement', 'stage', 'log', 'legend', 'data'])).toEqual(contents);
   await page.getByRole('radio', { name: 'Raft log' }).check();
@@ -70,7 +57,7 @@ test('the first demo after its heal', async ({ page }) => {
 });
 
 test('a step of the repair of Figure 7', async ({ page }) => {
-  const releaseFonts = await holdFonts(page);
+  const fonts = await holdFonts(page);
   await setInitialSettings(page, { language: 'en', visits: 9 });
   await page.goto('./?scene=figure7', { waitUntil: 'domcontentloaded' });
   await expect(logCell(page, 5, 12)).toHaveAttribute('data-term', '7');
@@ -83,7 +70,7 @@ test('a step of the repair of Figure 7', async ({ page }) => {
   }
   const signPath = await sign.locator('path').first().getAttribute('d');
 
-  await exportBeforeFonts(page, releaseFonts);
+  await exportBeforeFonts(page, fonts);
   await expectTextsOfPage(page, ['statement', 'stage', 'log']);
   expect(await saveSvg(page)).toContain(`d="${signPath}"`);
 });

@@ -4,8 +4,8 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { RunState } from '../../../../workers/index.ts';
-import { useApp, useRun } from '../../../core/appContext.tsx';
-import { useIsScrubbing } from '../../../core/hooks.ts';
+import { useApp } from '../../../core/appContext.tsx';
+import { useIsScrubbing, useRun } from '../../../core/hooks.ts';
 import { interpolateLayout, type StageLayout } from './layout.ts';
 
 /** How long members and walls take to reach a new state. */
