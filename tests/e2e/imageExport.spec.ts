@@ -9,7 +9,18 @@ import { openImageExport, readImageTexts, saveSvg, shownTexts } from './exported
 import { test } from './fixtures.ts';
 import { headline } from './headline.ts';
 import { type HeldFonts, holdFonts } from './heldFonts.ts';
-import { advanceBy, advanceUntil, allAgree, logCell, openPage, ready, SECOND, setInitialSettings, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntil,
+  allAgree,
+  logCell,
+  openPage,
+  openUnseeded,
+  ready,
+  SECOND,
+  setInitialSettings,
+  typeLine,
+} from './helpers.ts';
 import { actionButton, openSideConsoles, pressShortcut } from './navigation.ts';
 
 /** Opens the export, and lets the fonts arrive once its iframe has everything else. */
@@ -84,4 +95,12 @@ test('the fonts fail to load, and a value is too long for its cell', async ({ pa
   const svg = await saveSvg(page);
   expect(svg).not.toContain('@font-face');
   expect((await readImageTexts(page, svg)).defects).toEqual([]);
+});
+
+test('the log of a lesson whose page has shown no log yet', async ({ page }) => {
+  await openUnseeded(page, './?lesson=L05');
+  await openImageExport(page);
+  await page.getByRole('radio', { name: 'Raft log' }).check();
+  const { texts } = await readImageTexts(page, await saveSvg(page));
+  expect(texts).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']));
 });

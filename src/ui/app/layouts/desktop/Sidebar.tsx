@@ -33,7 +33,9 @@ export function Sidebar({ layout }: { readonly layout: DesktopLayout }) {
   const hasTabs = !isImage && drawn.prompt && (drawn.log || drawn.panels || column !== 'console');
   const [tools, setTools] = useState<HTMLElement | null>(null);
   const slot = hasTabs ? tools : undefined;
-  const hasLog = useAfterFirstPaint() && (column === 'log' || column === 'largeLog');
+  // An image is captured from its first paint.
+  const mayDrawLog = useAfterFirstPaint() || isImage;
+  const hasLog = mayDrawLog && (column === 'log' || column === 'largeLog');
   const hasChanges = useArrangement((shown) => shown.hasChanges);
   const hasRoomForData = useArrangement((shown) => layout.dataRows > 0 || shown.maximized === 'view');
   const hasData = useHasData() && hasRoomForData;
