@@ -27,7 +27,7 @@ export function DiagramHeader({ controller }: { readonly controller: DiagramCont
   const hasDetails = useSequenceView((view) => view.hasDetails);
   return (
     <ViewHeader title={messages.workbench.tabs.sequence} hidesTitle className={styles.header}>
-      <label className={styles.details}>
+      <label className={styles.details} data-action="diagramDetails">
         <input type="checkbox" checked={hasDetails} onChange={({ target }) => controller.setDetails(target.checked)} />
         {messages.sequence.details}
       </label>
