@@ -20,7 +20,8 @@ import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
 import { createTestRoot } from '../testRoot.ts';
 
 // A question reads only these stores.
-const APP = { settings: createSettings(undefined), arrangement: createStore(() => ({})) } as unknown as AppServices;
+const RUNS = createStore(() => ({}));
+const APP = { settings: createSettings(undefined), arrangement: createStore(() => ({})), runs: RUNS } as unknown as AppServices;
 
 function render(children: ReactNode, app = APP) {
   const page = document.body.appendChild(document.createElement('div'));
@@ -88,7 +89,7 @@ it('leaves the page its own letters unless it has the focus', () => {
   const overlay = { getState: () => ({ opened: {} }) };
   const settings = createSettings(undefined);
   // The key I needs only these services.
-  const app = { settings, overlay, arrangement, scheduler: { wake: () => undefined } } as unknown as AppServices;
+  const app = { settings, overlay, arrangement, runs: RUNS, scheduler: { wake: () => undefined } } as unknown as AppServices;
   const event = { key: 'i', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false };
   act(() => void handleShortcut(app, { ...event, target: document.body }));
   expect([toggled, pressed()]).toEqual([['inspector'], []]);

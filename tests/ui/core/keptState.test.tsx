@@ -2,6 +2,7 @@
 /** The state of components that a reload keeps. */
 import { act } from 'react';
 import { expect, it } from 'vitest';
+import { createStore } from 'zustand/vanilla';
 import { KeptDetails } from '../../../src/ui/components/KeptDetails.tsx';
 import { AppProvider, type AppServices } from '../../../src/ui/core/appContext.tsx';
 import { keptStateOf, useKeptFlag, useKeptState } from '../../../src/ui/core/keptState.ts';
@@ -23,7 +24,7 @@ function Choices({ scope }: { readonly scope: number }) {
 
 /** @param before the page that is reloaded */
 function openPage(before?: AppServices) {
-  const app = {} as AppServices; // it serves only as a key
+  const app = { runs: createStore(() => ({})) } as unknown as AppServices; // it serves only as a key
   if (before !== undefined) keptStateOf(app).restore(JSON.parse(JSON.stringify(keptStateOf(before).values())));
   const element = document.createElement('div');
   const root = createTestRoot(element);

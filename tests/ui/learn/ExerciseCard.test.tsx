@@ -27,6 +27,7 @@ const APP = {
   settings: createStore(() => ({ language: 'en' })),
   arrangement: createStore(() => ({})),
   mentions: createMentions(),
+  runs: createStore(() => ({})),
 } as unknown as AppServices;
 
 function render(messages: Messages, exercise: Exercise, choice?: Choice): string {

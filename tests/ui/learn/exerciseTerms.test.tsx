@@ -26,7 +26,11 @@ const FIGURE_2_VARIABLE =
 
 /** A card reads only these stores. */
 const appIn = (language: Language) =>
-  ({ settings: createStore(() => ({ language })), arrangement: createStore(() => ({})) }) as unknown as AppServices;
+  ({
+    settings: createStore(() => ({ language })),
+    arrangement: createStore(() => ({})),
+    runs: createStore(() => ({})),
+  }) as unknown as AppServices;
 
 function markupOf(exercise: Exercise, language: Language): string {
   return renderToStaticMarkup(
