@@ -21,7 +21,8 @@ import {
 } from '../../../view/index.ts';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { useDisclosure } from '../../core/disclosureContext.tsx';
-import { useActivity, useArrangement, useClearedAt, useFrame, useHasChallenge, useRun } from '../../core/hooks.ts';
+import { useActivity, useArrangement, useClearedAt, useHasChallenge, useRun } from '../../core/hooks.ts';
+import { useFrameOfCells } from '../../core/playhead/busyPlayback.ts';
 import { observeSizes } from '../../core/rendering/observeSizes.ts';
 import { useNamed } from '../../core/selection/useMention.ts';
 import { lengthAt } from '../../core/theme/cssTokens.ts';
@@ -180,7 +181,7 @@ export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOp
       namedEntries,
     ],
   );
-  return useFrame(select, deepEqual);
+  return useFrameOfCells(select, deepEqual);
 }
 
 function fitsBallotWords({ members }: Frame, layout: LogLayout, width: number): boolean {

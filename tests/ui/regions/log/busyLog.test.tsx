@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /** How little of the log changes while a busy cluster is playing, and in a jump. */
 import { act } from 'react';
+import { flushSync } from 'react-dom';
 import { expect, it } from 'vitest';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
@@ -75,4 +76,19 @@ it('keeps the elements of its cells in a jump, and of its first group in a parti
   await advance();
   expect(element?.closest('tbody')?.dataset.island).toBe('A');
   expect(firstCell()).toBe(element);
+});
+
+it('shows the last entries after the render of a pause', { tags: 'long' }, async () => {
+  const { run, firstIndex, load } = await showPlayingRun();
+  await load('old', 30, 5);
+  const index = firstIndex();
+  await act(async () => {
+    for (let call = 100; call < 110; call++) run.act(put(call, 1, 'k', 'new'));
+    run.passTime(1_000_000);
+    for (let call = 110; call < 115; call++) run.act(put(call, 1, 'k', 'new'));
+    run.passTime(1_000_001);
+    flushSync(run.pause);
+    expect(firstIndex()).toBe(index);
+  });
+  expect(firstIndex()).toBeGreaterThan(index);
 });
