@@ -14,6 +14,10 @@ import { PROPERTY_SEED, scaled } from './scale.ts';
 
 fc.configureGlobal({ seed: PROPERTY_SEED, numRuns: scaled(100) });
 
+// happy-dom's animations throw when they end: `onfinish` gets no `this`, and cancelling one is an unhandled rejection. Whether one
+// ends during a test depends on the machine's speed. Without `animate`, framer-motion animates in JavaScript.
+if ('document' in globalThis) Reflect.deleteProperty(Element.prototype, 'animate');
+
 const handlesBefore = openHandles();
 
 // Unlike `afterEach`, this runs after the test's own `onTestFinished` callbacks, which may need the stubs.

@@ -188,13 +188,6 @@ function showPage(app: AppServices): () => Promise<string> {
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(560);
   vi.spyOn(app.tokens, 'fontWidthFactor').mockReturnValue(1);
-  // The toast of a branch may be unmounted while it fades in. Unlike a browser, happy-dom reports that as an unhandled rejection.
-  const { animate } = Element.prototype;
-  vi.spyOn(Element.prototype, 'animate').mockImplementation(function (this: Element, ...args) {
-    const animation = animate.apply(this, args);
-    animation.finished.catch(() => {});
-    return animation;
-  });
   return show(app, <App app={app} messages={ENGLISH} />);
 }
 
