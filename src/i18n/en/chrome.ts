@@ -43,12 +43,13 @@ export const chrome = {
   nothingToUndo: 'Nothing to undo',
   close: 'Close',
   dismiss: 'Dismiss',
-  addedLearner: (name: string) => `Adding ${name} as a learner`,
-  addedMember: (name: string) => `Adding ${name} as a voter`,
-  promoted: (name: string) => `Promoting ${name}`,
-  removed: (name: string) => `Removing ${name}`,
+  // These toasts appear before the outcome is known, and stay after it.
+  addedLearner: (name: string) => `Asked to add ${name} as a learner`,
+  addedMember: (name: string) => `Asked to add ${name} as a voter`,
+  promoted: (name: string) => `Asked to promote ${name}`,
+  removed: (name: string) => `Asked to remove ${name}`,
   replaced: (name: string, replacement: string) =>
-    `Replacing ${name} with ${replacement} (joint consensus; not available in etcdctl)`,
+    `Asked to replace ${name} with ${replacement} (joint consensus; not available in etcdctl)`,
   /** The reason may be a timeout, after which the request can still take effect. */
   refused: (reason: string) => `Error: ${reason}`,
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after a quorum connected`,

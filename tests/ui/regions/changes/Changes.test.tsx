@@ -93,6 +93,10 @@ test.each<[string, string, (actions: AppServices['actions']) => void]>([
   await pass(app, 0.9);
   expect(actionsOf(app)).toEqual([`You ${english}`]);
   expect(await lastActionInChinese(app)).toBe(chinese);
+  // The toast outlasts the change, and stays when the playhead moves.
+  const toast = app.toasts.getState().current;
+  expect(toast?.text(ENGLISH)).toMatch(/^Asked to /);
+  expect(toast?.text(await loadMessages('zh'))).toMatch(/^已请求/);
 });
 
 test.each([
