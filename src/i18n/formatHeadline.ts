@@ -106,6 +106,7 @@ export function formatNow(messages: Messages, now: Now, isSimple = false, omitte
   const clients = now.clients.filter(({ activity }) => has(activity.type === 'command' ? 'request' : 'watch'));
   return [
     has('leader') && (status.type === 'leads' ? texts.leads(status.leader, status.term, now.stillLeads) : sentence),
+    has('commitStuck') && now.commitStuck && messages.headline.why(now.commitStuck, isSimple),
     has('network') && now.clients.length === 0 && now.network && networkClause(messages, now.network),
     now.isRemoved && texts.removed,
     now.unplaced.voters + now.unplaced.learners > 0 && messages.unplacedMembers.count(now.unplaced),

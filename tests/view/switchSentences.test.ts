@@ -4,10 +4,12 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import { ENGLISH, formatNow } from '../../src/i18n/index.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { createInlineRun, MILLISECOND, SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
-import { answerWhy, clusterQuestions, explain, fateOf, headlineQuestion } from '../../src/view/index.ts';
-import { observe } from './observedRun.ts';
+import { answerWhy, clusterQuestions, explain, fateOf, headlineQuestion, nowOf } from '../../src/view/index.ts';
+import { seedsOf } from '../scale.ts';
+import { observe, playerOf } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
 import { sourceOf } from './why/answerLines.ts';
 import { TEXTS } from './why/texts.ts';
@@ -39,7 +41,7 @@ it.each<readonly [UnsafeSwitch, RegExp, RegExp]>([
   ['append-clears-vote', /lead the same term/, /once per term/],
   ['strictly-newer-log', /its log ended at (entry \d+ \(term \d+\)), n\d’s at \1/, /’s only|may fail|becomes leader/],
   ['term-and-length', /its log ended at/, /’s only|may fail/],
-  ['keep-vote', /its votedFor was/, /already voted|are split/],
+  ['keep-vote', /its votedFor was/, /already voted|are split|is lost if|failure can stop/],
   ['commit-scan-stops', /its first uncommitted entry/, /also commits|needs (0|-\d) more/],
 ])('%s', async (name, stated, untrue) => {
   const text = await textOf(name);
@@ -54,3 +56,37 @@ it('calls no entry lost while a switch may still commit it', async () => {
   expect(fateOf({ ...frame, unsafe: [] }, { term: 1, index: 99 })).toBe('doomed');
   expect(fateOf(frame, { term: 1, index: 99 })).toBe('open');
 });
+
+it.each<readonly [UnsafeSwitch, string]>([
+  ['commit-scan-stops', 'n2 commits nothing after entry 2, however many acks arrive'],
+  ['keep-vote', 'No one can win an election'],
+  ['strictly-newer-log', 'No one can win an election'],
+  ['term-and-length', 'No one can win an election'],
+])('Now says that the run of %s is stuck, and it stays stuck', async (name, stated) => {
+  const { scenario, journal, end } = (await loadLabRun(name)).run;
+  const advance = observe(createInlineRun(scenario, { journal }));
+  const frames = Array.from({ length: end / (50 * MILLISECOND) }, (_, i) => advance((i + 1) * 50 * MILLISECOND).frame);
+  const stuck = [...frames, advance(end + 20 * SECOND).frame].map((frame) => ({
+    isStated: formatNow(ENGLISH, nowOf(frame)).includes(stated),
+    progress: [frame.lastLedTerm, frame.highestCommitIndex],
+  }));
+  const [first, ...later] = stuck.slice(stuck.findIndex(({ isStated }) => isStated));
+  expect(first?.isStated).toBe(true);
+  for (const each of later) expect(each).toEqual(first);
+});
+
+it.each<UnsafeSwitch>(['keep-vote', 'strictly-newer-log', 'term-and-length'])(
+  'with %s, no leader is elected after Now has ruled that out',
+  async (name) => {
+    const { scenario } = (await loadLabRun(name)).run;
+    for (const seed of seedsOf(6)) {
+      const play = playerOf(createInlineRun({ ...scenario, seed, members: 5, electionTimeouts: {}, jitter: 5 * MILLISECOND }));
+      for (const fault of ['crash', 'restart', 'crash'] as const) {
+        play(0, { type: fault, member: 1 });
+        const frames = Array.from({ length: 200 }, () => play(20 * MILLISECOND));
+        const stuck = frames.find((frame) => nowOf(frame).leaderStatus.type === 'noElection');
+        if (stuck !== undefined) expect(frames.at(-1)?.lastLedTerm).toBe(stuck.lastLedTerm);
+      }
+    }
+  },
+);

@@ -138,7 +138,8 @@ const MAX_ENUMERATED_VOTERS = 7;
 /** Undefined if it is uncertain, or if the cluster is not available even now. */
 export const toleranceOf = memoize((model: Model): Tolerance | undefined => {
   const availability = isAvailable(model);
-  if (availability === 'no') return undefined;
+  // The page explains the tolerance by majorities, which are not enough where a switch prevents elections.
+  if (availability === 'no' || !guarantees(model, 'election')) return undefined;
   const isServing = availability === 'yes';
   const voters = model.frame.members.filter((member) => member.isVoter && canRun(model, member) !== 'no');
   const uniform = groupsOf(model).find((group) => isServing && isUniform(model, group));

@@ -1,6 +1,6 @@
 /** The effect of each unsafe switch on the model. An answer that rests on a guarantee which a switch removes is `uncertain`. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { logEnd, logTerm } from '../frame/lookup.ts';
+import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
 import { type Guarantee, SWITCH_EFFECTS } from '../frame/switchEffects.ts';
 import type { Model } from './model.ts';
 
@@ -19,4 +19,18 @@ export function isCommitStuck(model: Pick<Model, 'frame'>, { log, commitIndex, t
  */
 export function lacksOwnEntry(model: Pick<Model, 'frame'>, { log, term }: MemberFrame): boolean {
   return !guarantees(model, 'stepDown') && logTerm(log, logEnd(log)) < term;
+}
+
+/** Whether a switch makes the voter reject this candidate in every term, until a leader changes their logs. */
+export function isRejectedBySwitch(
+  { frame: { unsafe } }: Pick<Model, 'frame'>,
+  candidate: MemberFrame,
+  voter: MemberFrame,
+): boolean {
+  if (voter === candidate) return false;
+  return (
+    (unsafe.includes('keep-vote') && voter.vote !== 0 && voter.vote !== candidate.ordinal) ||
+    (unsafe.includes('strictly-newer-log') && !hasNewerLog(candidate, voter)) ||
+    (unsafe.includes('term-and-length') && logEnd(candidate.log) < logEnd(voter.log))
+  );
 }

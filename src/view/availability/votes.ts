@@ -8,7 +8,7 @@ import type { Group } from './groups.ts';
 import { canPersist, canRun, configOf, isVoterIn, longestTimeout } from './members.ts';
 import { delivers, isInFlight, latencyOf } from './messages.ts';
 import type { Model } from './model.ts';
-import { guarantees } from './switches.ts';
+import { guarantees, isRejectedBySwitch } from './switches.ts';
 
 /** These can change a member's log or its commit index. */
 const FROM_LEADER: readonly FlightKind[] = ['append', 'commit', 'heartbeat', 'snapshot'];
@@ -80,9 +80,9 @@ export const isDeadlocked = memoize((model: Model, group: Group): boolean => {
   const isArriving = ({ kind, to, lostAt }: Flight) =>
     lostAt === undefined && FROM_LEADER.includes(kind) && group.some(({ ordinal }) => ordinal === to);
   const mayWin = (member: MemberFrame) => {
+    const accepts = (voter: MemberFrame) => !hasNewerLog(voter, member) && !isRejectedBySwitch(model, member, voter);
     const grants = (voter: MemberFrame) =>
-      hasVote(model, member, voter) ||
-      (mayGetVote(model, member, voter) && (hasVotedFor(voter, member) || !hasNewerLog(voter, member)));
+      hasVote(model, member, voter) || (mayGetVote(model, member, voter) && (hasVotedFor(voter, member) || accepts(voter)));
     return isVoterIn(configOf(model, member), member) && hasQuorum(configOf(model, member), members.filter(grants));
   };
   return group.every(isSettled) && !group.some(mayWin) && !withHeartbeats(model.frame).flights.some(isArriving);

@@ -2,7 +2,7 @@
 
 import { memberName } from '../../base/index.ts';
 import { isWorkloadCall } from '../../sim/index.ts';
-import { claimTolerance, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
+import { claimTolerance, isCommitStuck, modelOf, toleranceOf, type WithClaims } from '../availability/index.ts';
 import { type Alarm, alarmAt } from '../frame/alarms.ts';
 import type { VoterShortage } from '../frame/changeTypes.ts';
 import type { Frame } from '../frame/frame.ts';
@@ -27,6 +27,8 @@ export interface Now {
   readonly stillLeads: boolean;
   /** The leader has been removed from the cluster, and has not exited yet. */
   readonly isRemoved: boolean;
+  /** An unsafe switch keeps the leader from committing. */
+  readonly commitStuck: Extract<Rationale, { type: 'commitStuck' }> | undefined;
   readonly shortage: VoterShortage | undefined;
   /** The network's shape, unless it is plain to see or only a list of links. */
   readonly network: NetworkShape | undefined;
@@ -63,6 +65,10 @@ export function nowOf(frame: Frame): Now {
     leaderStatus,
     stillLeads: leader !== undefined && lastFault !== undefined && leader.changedAt < lastFault.at,
     isRemoved,
+    commitStuck:
+      leader && isCommitStuck({ frame }, leader)
+        ? { type: 'commitStuck', leader: leader.name, index: leader.commitIndex }
+        : undefined,
     shortage: frame.clusterFacts.shortage,
     network: network?.type === 'links' ? undefined : network,
     tolerance: tolerance?.isServing
@@ -83,7 +89,18 @@ export function nowOf(frame: Frame): Now {
   };
 }
 
-const NOW_PARTS = ['leader', 'network', 'alarm', 'request', 'watch', 'tolerance', 'oldData', 'lock', 'writes'] as const;
+const NOW_PARTS = [
+  'leader',
+  'commitStuck',
+  'network',
+  'alarm',
+  'request',
+  'watch',
+  'tolerance',
+  'oldData',
+  'lock',
+  'writes',
+] as const;
 export type NowPart = (typeof NOW_PARTS)[number];
 
 /** The parts of Now that one of the headline's two lines already states. */
@@ -94,6 +111,7 @@ export function statedParts(now: Now, { activity, why }: Explanation): readonly 
   const call = activity !== undefined && 'call' in activity ? activity.call : undefined;
   const isStated: Readonly<Record<NowPart, boolean>> = {
     leader: now.shortage ? says('majorityLost') : isNewLeader || says('leaderStatus', 'breach'),
+    commitStuck: says('commitStuck'),
     network: says('network'),
     alarm: says('alarm'),
     request: now.clients.some((client) => client.activity.type === 'command' && client.activity.call === call),

@@ -60,7 +60,8 @@ function findFact(model: Model): ElectionFact | undefined {
       return timesOfCampaign(model, voter, supporters) ?? [];
     })
     .sort((a, b) => a.roundTrip / a.minTimeout - b.roundTrip / b.minTimeout);
-  if (fastest !== undefined) return fastest.roundTrip > fastest.minTimeout ? fastest : undefined;
+  // Where a switch can prevent elections, it may be the obstacle instead of the latency.
+  if (fastest !== undefined) return fastest.roundTrip > fastest.minTimeout && guarantees(model, 'election') ? fastest : undefined;
   const oldLogs = namesOf(connected);
   const unpromoted = running.filter((member) => member.isVoter && !voters.includes(member) && reachesQuorum(member, frame.config));
   if (unpromoted.length > 0) return { type: 'unpromoted', names: namesOf(unpromoted), oldLogs };

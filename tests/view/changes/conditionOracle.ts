@@ -125,6 +125,7 @@ export function checkNow(now: Now, text: string, instant: Instant): Results & Re
         ? now.leaderStatus.type !== 'leads' || !memberIn(after, now.leaderStatus.leader)?.hasAlarm
         : after.active.some(({ leads, alarms }) => leads && alarms.includes(alarm)),
     isRemoved: !now.isRemoved || !past.isSafe || after.active.some(({ leads, isListed }) => leads && !isListed),
+    commitStuck: now.commitStuck === undefined || memberIn(after, now.commitStuck.leader)?.committed === now.commitStuck.index,
     stillLeads: !now.stillLeads || after.active.some(({ name, leads }) => leads && memberIn(instant.before, name)?.leads),
   };
 }

@@ -260,6 +260,7 @@ const QUIET: Now = {
   leaderStatus: LEADS,
   stillLeads: false,
   isRemoved: false,
+  commitStuck: undefined,
   shortage: undefined,
   network: undefined,
   tolerance: undefined,
