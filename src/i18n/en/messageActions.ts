@@ -70,7 +70,7 @@ export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = 
   duplicate: random(
     'duplicate',
     'duplication',
-    (share, links) => `Duplicating ${share} of the messages ${links}, except forwarded writes`,
+    (share, links) => `Duplicating ${share} of messages ${links}, except forwarded writes, which etcd would apply twice`,
   ),
   reorder: random('reorder', 'reordering', (delay, links) => `Reordering messages by up to ${delay} ${links}`),
 };
