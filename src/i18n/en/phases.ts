@@ -22,7 +22,8 @@ export const phases = {
     overwrite: 'Overwrite',
     append: 'Append',
     snapshot: 'Snapshot',
-    caughtUp: 'Caught up',
+    /** It begins when the leader has the acknowledgement, after the headline has said that the follower caught up. */
+    caughtUp: 'Confirmed',
   },
   simplePreVote: 'Trial vote',
   marks: { stuck: 'stuck here', abandoned: 'the client stopped waiting', failed: 'failed here' },
