@@ -3,7 +3,10 @@ import type { ReasonOf } from '../../view/index.ts';
 import { messageName } from './whyEvents.ts';
 import { names, type Sentences, type Wording } from './whyWording.ts';
 
-export function setback({ fault, members, message, recovery, leader, isRead }: ReasonOf<'setback'>, w: Wording): Sentences {
+function describeFault(
+  { fault, members, message, leader }: Omit<ReasonOf<'setback'>, 'type' | 'recovery' | 'isRead'>,
+  w: Wording,
+): string {
   const who = names(members, w);
   const lead = w.name(leader);
   const isOne = members.length === 1;
@@ -24,6 +27,13 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     paused: `${who} ${was} paused`,
     cutOff: `${who} ${was} cut off from ${lead}`,
   };
+  return faults[fault];
+}
+
+export function setback(reason: ReasonOf<'setback'>, w: Wording): Sentences {
+  const { fault, members, message, recovery, leader, isRead } = reason;
+  const who = names(members, w);
+  const lead = w.name(leader);
   const awaited = fault.endsWith('Disk') ? 'for the fsync' : `until ${who} could respond`;
   const recoveries = {
     resentAfterHeartbeat: `so ${lead} sent the entry again after a heartbeat`,
@@ -35,12 +45,16 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     didWithout: `but the others were enough to ${isRead ? 'confirm the leader' : 'commit the entry'}`,
     countedOnce: message?.type === 'MsgApp' ? 'but a follower appends an entry only once' : 'but a repetition changes nothing',
   };
-  return [`${faults[fault]}, ${recoveries[recovery]}.`];
+  return [`${describeFault(reason, w)}, ${recoveries[recovery]}.`];
 }
 
-export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
+export function delay({ failedAttempts, election, leaderless, isRead, oldLeader }: ReasonOf<'delay'>, w: Wording): Sentences {
+  const { name } = w;
+  const cause = oldLeader ? ` (leader ${describeFault(oldLeader, w)})` : '';
   const request = isRead ? 'read' : 'write';
-  const wait = election ? `for the election of ${name(election.leader)}` : leaderless && `until ${name(leaderless)} knew a leader`;
+  const wait = election
+    ? `for the election of ${name(election.leader)}${cause}`
+    : leaderless && `until ${name(leaderless)} knew a leader`;
   if (failedAttempts === undefined) return [`The ${request} also waited ${wait}.`];
   const { count, firstMember } = failedAttempts;
   const attempts = count === 1 ? `first attempt, at ${name(firstMember)},` : `first ${count} attempts`;

@@ -4,7 +4,10 @@ import type { Sentences, Wording } from '../en/whyWording.ts';
 import { messageName } from './whyEvents.ts';
 import { names } from './whyWording.ts';
 
-export function setback({ fault, members, message, recovery, leader, isRead }: ReasonOf<'setback'>, w: Wording): Sentences {
+function describeFault(
+  { fault, members, message, leader }: Omit<ReasonOf<'setback'>, 'type' | 'recovery' | 'isRead'>,
+  w: Wording,
+): string {
   const who = names(members, w);
   const lead = w.name(leader);
   const noun = message?.type === 'MsgAppResp' ? '确认' : messageName(message?.type);
@@ -21,6 +24,13 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     paused: `${who} 当时被挂起`,
     cutOff: `${who} 当时与 ${lead} 网络不通`,
   };
+  return faults[fault];
+}
+
+export function setback(reason: ReasonOf<'setback'>, w: Wording): Sentences {
+  const { fault, members, message, recovery, leader, isRead } = reason;
+  const who = names(members, w);
+  const lead = w.name(leader);
   const awaited = fault.endsWith('Disk') ? '等到 fsync 结束才完成' : `等到 ${who} 恢复后才完成`;
   const recoveries = {
     resentAfterHeartbeat: `于是 ${lead} 在心跳之后重发了这个条目`,
@@ -32,11 +42,13 @@ export function setback({ fault, members, message, recovery, leader, isRead }: R
     didWithout: `但其余节点足以构成多数派，${isRead ? '读取照常完成' : '条目照常提交'}`,
     countedOnce: message?.type === 'MsgApp' ? '但同一个条目 Follower 只会追加一次' : '但重复的消息不影响结果',
   };
-  return [`${faults[fault]}，${recoveries[recovery]}。`];
+  return [`${describeFault(reason, w)}，${recoveries[recovery]}。`];
 }
 
-export function delay({ failedAttempts, election, leaderless, isRead }: ReasonOf<'delay'>, { name }: Wording): Sentences {
-  const event = election ? `${name(election.leader)} 当选` : leaderless && `${name(leaderless)} 得知谁是 Leader`;
+export function delay({ failedAttempts, election, leaderless, isRead, oldLeader }: ReasonOf<'delay'>, w: Wording): Sentences {
+  const { name } = w;
+  const cause = oldLeader ? `（原 Leader ${describeFault(oldLeader, w)}）` : '';
+  const event = election ? `${name(election.leader)} 当选${cause}` : leaderless && `${name(leaderless)} 得知谁是 Leader`;
   const wait = event && `这次${isRead ? '读取' : '写入'}一直等到 ${event}`;
   if (failedAttempts === undefined) return [`此外，${wait}。`];
   const { count, firstMember } = failedAttempts;

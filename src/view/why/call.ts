@@ -14,7 +14,7 @@ import { type DatedReason, defaultSummary, type Evidence, eventEvidence, rowOf, 
 import { summarizeMissingWrite } from './missingWrite.ts';
 import { requestFaults } from './obstacles.ts';
 import type { Principle, Reason } from './reasons.ts';
-import { setbackOf } from './setback.ts';
+import { oldLeaderFaultOf, setbackOf } from './setback.ts';
 import type { PartialAnswer, WhyQuestion } from './subject.ts';
 import { entryOf, lostWrite, waitingStatus } from './waitingCall.ts';
 
@@ -143,7 +143,8 @@ export function explainResponse(context: WhyContext, events: readonly CausalEven
   if (delay !== undefined) {
     const isRead = entryOf(events) === undefined;
     const evidence = delayEvidence(context, events, delay, answer.evidence);
-    return { ...answer, summary: [first, { type: 'delay', ...delay, isRead }], evidence };
+    const oldLeader = delay.election && oldLeaderFaultOf(context, delay.election);
+    return { ...answer, summary: [first, { type: 'delay', ...delay, isRead, oldLeader }], evidence };
   }
   const setback = setbackOf(context, events, event);
   return setback ? { ...answer, summary: [first, setback] } : answer;

@@ -185,8 +185,8 @@ interface SummaryFacts {
     leader: number;
     isRead: boolean;
   };
-  /** What held a request up before Raft could serve it. */
-  delay: RequestDelay & { isRead: boolean };
+  /** What held a request up before Raft could serve it. `oldLeader` is the fault of the leader that its election replaced. */
+  delay: RequestDelay & { isRead: boolean; oldLeader: Pick<ReasonOf<'setback'>, 'fault' | 'members' | 'leader'> | undefined };
   wonCampaign: {
     winner: number;
     start: 'first' | 'forced' | 'transfer' | 'retry' | 'alone' | FailedRival;

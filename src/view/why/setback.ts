@@ -4,7 +4,8 @@
  */
 import { deepEqual } from '../../base/index.ts';
 import type { CausalEvent, EventOf } from '../../sim/index.ts';
-import { syncTimeOf } from '../frame/machineSelectors.ts';
+import type { RequestDelay } from '../facts/requestStory.ts';
+import { isBlocked, syncTimeOf } from '../frame/machineSelectors.ts';
 import { type ClusterState, clusterStateAt, followsRaft, type StatusReasons, votersOf, type WhyContext } from './clusterState.ts';
 import { absenceOf, withSlowDisk } from './obstacles.ts';
 import type { ReasonOf, SetbackRecovery } from './reasons.ts';
@@ -89,6 +90,20 @@ export function setbackOf(context: WhyContext, own: readonly CausalEvent[], resp
     ofDisks(busyDisks(context, course, others), 'didWithout') ??
     ofMembers(others, 'didWithout')
   );
+}
+
+/** The fault that the previous leader had when this election was won, if any. */
+export function oldLeaderFaultOf(
+  { source }: WhyContext,
+  { leader, at }: NonNullable<RequestDelay['election']>,
+): ReasonOf<'delay'>['oldLeader'] {
+  const cluster = clusterStateAt(source, at);
+  const { frame } = cluster.model;
+  const old = frame.members[frame.lastLeader - 1];
+  if (old === undefined || old.ordinal === leader) return undefined;
+  const disk = syncTimeOf(frame, old.ordinal) === Number.POSITIVE_INFINITY ? 'stalledDisk' : 'slowDisk';
+  const fault = absenceOf(cluster, old.ordinal, leader) ?? (isBlocked(frame, old) ? disk : undefined);
+  return fault && { fault, members: [old.ordinal], leader };
 }
 
 /** Undefined unless one leader has both taken up the request and gathered a quorum for it. */

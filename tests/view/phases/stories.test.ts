@@ -139,13 +139,13 @@ test('Why? tells of the attempts and the election that a read has waited for', a
   await type(1, 'get color', 2_000);
   expect([...(await why()), (await why('zh'))[0]]).toMatchInlineSnapshot(`
     [
-      "A majority first confirmed that the leader still led, so its commit index covered every finished write. The client’s first attempt, at n1, had failed, and the read waited for the election of n2.",
+      "A majority first confirmed that the leader still led, so its commit index covered every finished write. The client’s first attempt, at n1, had failed, and the read waited for the election of n2 (leader n3 was down).",
       "get color",
       "n2 won the election for term 2: it had received 2 votes (n1 and n2), and a quorum is 2 of 3.",
       "The client’s attempt at n1 failed with “etcdserver: leader changed”.",
       "n1 got read index 2.",
       "n1 served the read.",
-      "Leader 先向多数派确认了自己的身份，所以其 commit index 涵盖了所有已完成的写入。客户端向 n1 发起的第一次尝试失败了，这次读取一直等到 n2 当选。",
+      "Leader 先向多数派确认了自己的身份，所以其 commit index 涵盖了所有已完成的写入。客户端向 n1 发起的第一次尝试失败了，这次读取一直等到 n2 当选（原 Leader n3 当时处于宕机状态）。",
     ]
   `);
 });
@@ -154,7 +154,18 @@ test('Why? tells of the election that brought a commit, which a blocked leader c
   const { type, act, why } = open();
   await act(100, { type: 'disk', member: 3, syncTime: 'stall' });
   await type(1, 'put a 1', 3_000);
-  expect((await why())[0]).toMatch(/waited for the election of n\d/);
+  expect((await why())[0]).toMatch(/waited for the election of n\d \(leader n3’s disk had stalled\)\.$/);
+  expect((await why('zh'))[0]).toMatch(/当选（原 Leader n3 的磁盘卡住了）。$/);
+});
+
+test.each<[string, Action]>([
+  [' (leader n3 was paused)', { type: 'pause', member: 3 }],
+  [' (leader n3 was cut off from n2)', { type: 'cut', cause: 'hand', links: LINKS.filter((link) => link.includes(3)) }],
+])('Why? names the fault behind the election%s', async (fault, action) => {
+  const { type, act, why } = open();
+  await act(20, action);
+  await type(1, 'get color', 2_000);
+  expect((await why())[0]).toContain(`waited for the election of n2${fault}.`);
 });
 
 test('Why? tells of a write’s wait for its member to hear a leader, and for a reconnection', async () => {
