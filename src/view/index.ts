@@ -263,7 +263,7 @@ export { type FirstViolation, firstViolations, invariantCaveatAt, latestViolatio
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';
 export type { BallotRow, EventRow, Evidence, ReplicaRow } from './why/evidence.ts';
-export { clusterQuestions, headlineQuestion } from './why/headlineQuestion.ts';
+export { clusterQuestions, hasPendingFault, headlineQuestion } from './why/headlineQuestion.ts';
 export { clusterOptionEffects } from './why/optionEffects.ts';
 export type { EventReason, Reason, ReasonOf, StateReason, SummaryReason } from './why/reasons.ts';
 export type { OptionEffect, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';

@@ -139,7 +139,7 @@ export function clusterQuestions(frame: Frame): readonly WhySubject[] {
 }
 
 /** A fault added while paused is not part of the run until playback resumes, so the run cannot explain it yet. */
-function hasPendingFault(frame: Frame, journal: readonly JournalEntry[]): boolean {
+export function hasPendingFault(frame: Frame, journal: readonly JournalEntry[]): boolean {
   const { lastFault } = frame;
   if (lastFault === undefined || hasPassed(frame, lastFault.at + 1)) return false;
   return !journal.some(({ at, action }) => at === lastFault.at && isFault(action));

@@ -286,3 +286,14 @@ describe('a fault that waits for Play', () => {
     await lacks(ENGLISH.inspector.link.why(true));
   });
 });
+
+it('offers no answer about a cluster whose fault waits for Play', async () => {
+  const { run } = openCluster(3, {}, { actsAtOnce: false });
+  await run.advanceTo(run.live() + SECOND);
+  const { shows, text } = await open('open', run);
+  await shows('Which voters does n3 reach?');
+  for (const member of [1, 2]) run.act({ type: 'crash', member });
+  await vi.waitFor(() => expect(text()).not.toContain('Which voters'), { timeout: WAIT_TIMEOUT_MS });
+  await run.advanceTo(run.live() + 1);
+  await shows('Why can n3 not commit?');
+});
