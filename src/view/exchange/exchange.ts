@@ -88,14 +88,17 @@ function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: S
   // A message stands for itself, without the campaign or the request that it came from.
   const besides = messages.flatMap((each) => (each.type === 'message' ? each : chainOf(index, each)));
   const path = topic.events.length === 0 ? besides : goals.flatMap((goal) => chainOf(index, goal));
+  const counted = path.flatMap((event) => acknowledgementsOf(index, event));
   const flights = messages.flatMap((each) => flightEndsOf(source, each));
   const shownWhole = [...topic.prelude, ...outcomes.filter((event) => win === undefined || !isCampaign(event))];
   const windows = mergeRanges([
     ...flights,
-    ...[...topic.events, ...path, ...besides].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
+    ...[...topic.events, ...path, ...counted, ...besides].map(({ id, at }) => ({ from: at, to: endOf(index, id) })),
     ...shownWhole.map((event) => ({ from: event.at, to: aftermathEndOf(source, topic, event) })),
   ]);
-  const kept = new Set([...topic.events, ...path, ...besides, ...(selected === undefined ? [] : [selected])].map(({ id }) => id));
+  const kept = new Set(
+    [...topic.events, ...path, ...counted, ...besides, ...(selected === undefined ? [] : [selected])].map(({ id }) => id),
+  );
   const faults = precedingFaults(source, topic, windows[0]?.from ?? 0).map(({ at }) => ({ from: at, to: at }));
   const contents = [...faults, ...windows].map((range) => ({ range, shown: eventsIn(source, range, kept) }));
   const events = contents.flatMap(({ shown }) => shown);
@@ -109,6 +112,18 @@ function buildExchange(source: ExchangeSource, topic: ExchangeTopic, selected: S
     outcome,
     ...factsOf(source, topic, events, parts),
   };
+}
+
+/** The acknowledgements that a commit has counted, one for each follower. They come later if the first ones were lost. */
+function acknowledgementsOf(index: SequenceIndex, commit: SequenceEvent): readonly SequenceEvent[] {
+  if (commit.type !== 'commit') return [];
+  const { kind, to, fate } = index.columns;
+  const counted = idsBetween(Math.max(0, commit.id - MAX_EVENTS_PER_PART), commit.id)
+    .filter((id) => kind[id] === kindCode('replication') && to[id] === commit.member && fate[id] === FATE.delivered)
+    .map((id) => sequenceEventAt(index, id))
+    .filter((event) => event.type === 'message')
+    .filter(({ message, index: last, arrivesAt }) => message === 'ack' && last >= commit.index && arrivesAt <= commit.at);
+  return counted.filter((ack) => ack === counted.find(({ from }) => from === ack.from));
 }
 
 /** A message that a fault has held or delayed counts only with its sending, so that its wait becomes a pause. */

@@ -43,6 +43,16 @@ describe('an exchange', () => {
     expect(arrows).not.toContain('heartbeat');
   });
 
+  it('shows every acknowledgement that a commit has counted, after the first ones were lost', { tags: 'long' }, async () => {
+    const { run, enter } = openCluster(5);
+    await enter('fault drop MsgAppResp all');
+    await enter('put a 1', 0.5);
+    await enter('fault release all', 0.3, 2);
+    const { events } = exchangeOf(run);
+    const arrived = events.filter((event) => event.type === 'message' && event.message === 'ack' && event.loss === undefined);
+    expect(arrived).toHaveLength(2);
+  });
+
   it('says that the entry behind a refused put is only an alarm', async () => {
     const { run, type } = openCluster(3, { quotaBytes: 40_000 });
     await type(`put big ${'x'.repeat(50_000)}`);
