@@ -1,19 +1,19 @@
 /** Puts the network's shape into words, for the headline, the list of changes, Now, the console and screen readers. */
 import { memberName, unreachable } from '../base/index.ts';
 import { type ActionDescription, countLinks, groupsIn, hasLink, type NetworkEffect, type NetworkShape } from '../view/index.ts';
-import { groupLinks, linkNotation } from './en/actionTexts.ts';
+import { groupLinks, linkNotation, linksInWords } from './en/actionTexts.ts';
 import { capitalized } from './en/lists.ts';
 import type { Messages } from './en/messages.ts';
 import { type FormattedAction, formatAction } from './formatAction.ts';
 
 type Links = NetworkShape['otherCuts'];
 
-/** A list of links with more characters than this moves from the statement to the details. */
-const MAX_STATED_LENGTH = 36;
+/** A list of links with more English characters than this moves from the statement to the details. */
+const MAX_STATED_LENGTH = 56;
 
 export const nameLinks = (links: Links): string => linkNotation(groupLinks(links, memberName));
 const wordLinks = (network: Messages['network'], links: Links): string => network.links(groupLinks(links, memberName));
-const fitsStatement = (links: Links): boolean => nameLinks(links).length <= MAX_STATED_LENGTH;
+const fitsStatement = (links: Links): boolean => linksInWords(groupLinks(links, memberName)).length <= MAX_STATED_LENGTH;
 
 /** `statement` is one sentence. `details` names the groups and the remaining cuts in sentences, and may be empty. */
 export function formatNetwork(messages: Messages, shape: NetworkShape): { readonly statement: string; readonly details: string } {

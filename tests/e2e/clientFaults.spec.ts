@@ -43,7 +43,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
   await faults.press('Enter');
   await page.getByRole('button', { name: 'Repair: Client 1 is paused' }).press('Enter');
   await advanceUntilPrinted(/^FAILURE$/m);
-  await expect(page.locator('[data-popup="faults"] li > span')).toHaveText(['Link n1 → n3 is cut']);
+  await expect(page.locator('[data-popup="faults"] li > span')).toHaveText(['The link n1 → n3 is cut']);
   await page.keyboard.press('Escape');
   await expect(faults).toBeFocused();
 });

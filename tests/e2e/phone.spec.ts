@@ -65,7 +65,7 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     };
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'both');
-    await expect.poll(() => announcementsOf(page)).toContain('Cut n1 – n2');
+    await expect.poll(() => announcementsOf(page)).toContain('Cut the link between n1 and n2');
     await expect(toasts(page).locator('[data-tone]'), 'the fault is announced, but has no toast').toHaveCount(0);
     await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'none');

@@ -306,7 +306,7 @@ it('does not say that the leader is confirming a read whose response may be on a
 it.each([
   ['drop MsgProp 1,2>3', 'on n1, n2 → n3'],
   ['drop MsgProp 3>1,2', 'on n3 → n1, n2'],
-  ['drop MsgProp 3', 'on n3 – n1, n2'],
+  ['drop MsgProp 3', 'on the links of n3 to n1 and n2'],
 ])('names the direction of %s', (line, scope) => {
   const { fault, page } = cluster();
   fault(line);

@@ -107,12 +107,12 @@ test.each<Fault>([
 test.each<[Fault, string, string, string]>([
   [{ type: 'crash', member: 2 }, 'crash n2', 'n2 crashed', 'n2 crashed'],
   [{ type: 'electionTimeout', members: [1, 2] }, 'timeouts', '2 members timed out together', 'n1, n2 timed out'],
-  [{ type: 'cut', cause: 'hand', links: BOTH_WAYS }, 'cut n1–n2', 'Cut n1 – n2', 'n1–n2 cut'],
+  [{ type: 'cut', cause: 'hand', links: BOTH_WAYS }, 'cut n1–n2', 'Cut the link between n1 and n2', 'n1–n2 cut'],
   [{ type: 'cut', cause: 'hand', links: [[2, 1]] }, 'cut n1–n2', 'Cut n2 → n1', 'n1–n2 cut'],
   [{ type: 'cut', cause: 'isolate:2', links: BOTH_WAYS }, 'isolate n2', 'n2 isolated', 'n2 isolated'],
   [WALL, 'partition', 'Network partitioned', 'partitioned'],
   [{ type: 'heal', cause: 'wall:4', links: [...BOTH_WAYS, [1, 3]] }, 'heal partition', 'Partition healed', 'healed'],
-  [{ type: 'slow', links: BOTH_WAYS }, 'new latency', 'Latency reset on n1 – n2', 'new latency n1–n2'],
+  [{ type: 'slow', links: BOTH_WAYS }, 'new latency', 'Latency reset on the link between n1 and n2', 'new latency n1–n2'],
 ])('%j has a timeline label, a toast and a branch name', (fault, ...texts) => {
   const { label, done, branch } = formatAction(ENGLISH, describeFault(fault));
   expect([label[0], done, branch]).toEqual(texts);
@@ -144,8 +144,8 @@ test('the active faults are listed at the playhead, and each undo ends its own f
     'n2 is paused',
     'Partition: n1 cut off from the others',
     'n2 is isolated',
-    'Link n2 → n1 is cut',
-    '200 ms latency on n1 – n2',
+    'The link n2 → n1 is cut',
+    '200 ms latency on the link between n1 and n2',
     'Client 4 is cut off',
   ]);
   expect(activeFaultsOf(oneAfterAnother(...faults).frameAt(2.5))).toEqual(all.slice(0, 2));

@@ -87,11 +87,11 @@ it.each<[string, Fault[], string]>([
 it.each([
   ['1,2,3', 'on all links among n1, n2 and n3', ' n1、n2、n3 之间的'],
   ['all', 'on all links', '所有链路上的'],
-  ['1-2,3 2>3', 'on n1 – n2, n3; n2 → n3', '多条链路上的'],
+  ['1-2,3 2>3', 'on the links of n1 to n2 and n3, and n2 → n3', '多条链路上的'],
   ['1>3,4,5', 'on n1 → n3, n4, n5', ' n1 发往 n3、n4、n5 的'],
   ['3,4>1', 'on n3, n4 → n1', ' n3、n4 发往 n1 的'],
-  ['1-2,3', 'on n1 – n2, n3', ' n1 与 n2、n3 之间的'],
-  ['1-2 4-5', 'on n1 – n2; n4 – n5', '多条链路上的'],
+  ['1-2,3', 'on the links of n1 to n2 and n3', ' n1 与 n2、n3 之间的'],
+  ['1-2 4-5', 'on the links between n1 and n2, and between n4 and n5', '多条链路上的'],
   ['1-2,3,4,5,6,7,8,9', 'on links of n1', ' n1 收发的'],
   ['1-2', 'on n1–n2', ' n1 与 n2 之间的'],
 ])('a rule on the links "%s" is said to be %s', (links, english, chinese) => {

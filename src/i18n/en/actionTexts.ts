@@ -2,6 +2,7 @@
 import { memberName } from '../../base/index.ts';
 import type { ActionDescription } from '../../view/index.ts';
 import type { NamePlace, Names } from './clientName.ts';
+import { list } from './lists.ts';
 
 /** An `ActionDescription` with the members' names. `name` is the first name; '' if there is none. */
 export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant' | 'links' | 'ended'> {
@@ -9,7 +10,7 @@ export interface ActionSubject extends Pick<ActionDescription, 'text' | 'variant
   readonly name: string;
   /** `n1–n2`; '' unless there are exactly two members. */
   readonly link: string;
-  /** This names the links with their direction, as in `n1 – n2; n3 → n4, n5`. It is empty if they are unknown, or all links. */
+  /** The links in English words, or as `n3 → n4, n5` if all are one-way. It is empty if they are unknown, or all links. */
   readonly path: string;
   /** The links of `path`, for a language that says them in words. */
   readonly linkGroups: readonly LinkGroup[];
@@ -54,7 +55,7 @@ export function subjectOf(
     names,
     name: rest.variant === 'each' ? names.join(listSeparator) : (names[0] ?? ''),
     link: ends.map(nameOf).join('–'),
-    path: typeof rest.links === 'object' ? linkNotation(linkGroups) : names.join(rest.variant === 'oneWay' ? ' → ' : ' – '),
+    path: linkGroups.every(({ isOneWay }) => isOneWay) ? linkNotation(linkGroups) : linksInWords(linkGroups),
     client: (place) => client(Number(rest.text), place),
   };
 }
@@ -80,6 +81,16 @@ export function groupLinks(links: readonly (readonly [number, number])[], nameOf
 /** `n1 – n2; n3 → n4, n5` */
 export function linkNotation(groups: readonly LinkGroup[]): string {
   return groups.map(({ from, to, isOneWay }) => `${from.join(', ')} ${isOneWay ? '→' : '–'} ${to.join(', ')}`).join('; ');
+}
+
+/** A noun phrase, such as "the link between n1 and n2" or "the links of n1 to n2 and n3, and n4 → n5". */
+export function linksInWords(groups: readonly LinkGroup[]): string {
+  const isSingle = ({ from, to }: LinkGroup): boolean => from.length + to.length === 2;
+  const parts = groups.map((group) => {
+    if (group.isOneWay) return linkNotation([group]);
+    return isSingle(group) ? `between ${group.from[0]} and ${group.to[0]}` : `of ${list(group.from)} to ${list(group.to)}`;
+  });
+  return `the ${groups.length === 1 && groups.every(isSingle) ? 'link' : 'links'} ${parts.join(', and ')}`;
 }
 
 /** A sentence names this many active faults, and counts the rest. */

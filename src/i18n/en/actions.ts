@@ -1,21 +1,11 @@
 /** The texts of each kind of action, for the timeline, toasts and branch names. */
 import type { ActionDescription } from '../../view/index.ts';
-import { type ActionSubject, type ActionTexts, type LinkGroup, linkNotation } from './actionTexts.ts';
-import { list } from './lists.ts';
+import { type ActionSubject, type ActionTexts, linksInWords } from './actionTexts.ts';
+import { capitalized, list } from './lists.ts';
 import { messageActions } from './messageActions.ts';
 
-function linksOf({ path, links, linkGroups }: ActionSubject): string {
-  if (links === 'all') return 'all links';
-  return linkGroups.some(isHardToRead) ? linkGroups.map(wordGroup).join('; ') : path || 'links';
-}
-
-/** In `n2 – n1, n3`, the dash seems to join only its neighbours. */
-function isHardToRead({ from, to, isOneWay }: LinkGroup): boolean {
-  return !isOneWay && from.length + to.length > 2;
-}
-
-function wordGroup(group: LinkGroup): string {
-  return isHardToRead(group) ? `the links of ${list(group.from)} to ${list(group.to)}` : linkNotation([group]);
+function linksOf({ path, links }: ActionSubject): string {
+  return links === 'all' ? 'all links' : path || 'links';
 }
 
 /** Begins a sentence: "n2’s disk", or "The disks of n2 and n3". */
@@ -127,7 +117,8 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branchWithout: (subject) => `${partOf(subject, 'clock')} not corrected`,
   },
   cut: {
-    active: (subject) => (subject.link === '' ? `Cut ${linksOf(subject)}` : `Link ${subject.path} is cut`),
+    active: (subject) =>
+      subject.link === '' ? `Cut ${linksOf(subject)}` : `${capitalized(linksInWords(subject.linkGroups))} is cut`,
     label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
     done: (subject) => `Cut ${linksOf(subject)}`,
     branch: ({ link }) => `${link || 'links'} cut`,

@@ -1,15 +1,15 @@
 /** The network's shape, and what a gesture did to it. These are clauses, of which `formatNetwork.ts` makes sentences and rows. */
-import { linkNotation } from './actionTexts.ts';
+import { linksInWords } from './actionTexts.ts';
 import { list, numberWord } from './lists.ts';
 
 type Names = readonly string[];
 
 export const network = {
   /** The other messages take links in these words. */
-  links: linkNotation,
+  links: linksInWords,
   groups: (count: number, isPast: boolean) =>
     isPast ? `${numberWord(count)} groups remained` : `the network is split into ${numberWord(count)} groups`,
-  joinedByLink: (link: string, isPast: boolean) => `only the link ${link} ${isPast ? 'joined' : 'joins'} the two sides`,
+  joinedByLink: (link: string, isPast: boolean) => `only ${link} ${isPast ? 'joined' : 'joins'} the two sides`,
   joinedByMember: (member: string, isPast: boolean) => `only ${member} ${isPast ? 'reached' : 'reaches'} both sides`,
   canOnly: {
     send: (member: string, isPast: boolean) => `${member} ${isPast ? 'could send, but heard' : 'can send, but hears'} no one`,
@@ -18,14 +18,14 @@ export const network = {
   },
   /** `links` is undefined if they are too many to name. */
   cutLinks: (count: number, links: string | undefined) =>
-    count === 1 ? `link ${links} is cut` : `${numberWord(count)} links are cut${links ? `: ${links}` : ''}`,
-  theCutLinks: (links: string) => `the cut links are ${links}`,
+    `${links ?? `${numberWord(count)} links`} ${count === 1 ? 'is' : 'are'} cut`,
+  theCutLinks: (links: string) => `they are ${links}`,
   groupMembers: ([first = [], ...others]: readonly Names[]) =>
     others.length === 1
       ? `one side has ${list(first)}, and the other has ${list(others.flat())}`
       : `one group has ${list(first)}, ${others.map((group, i) => `${i === others.length - 1 ? 'and the last' : 'another'} has ${list(group)}`).join(', ')}`,
   oneDirection: 'its links are cut in one direction',
-  alsoCut: (links: string, count: number) => (count === 1 ? `link ${links} is also cut` : `links ${links} are also cut`),
+  alsoCut: (links: string, count: number) => `${links} ${count === 1 ? 'is' : 'are'} also cut`,
   moved: (member: string, to: Names) => `Moved ${member} to the side of ${list(to)}`,
   partitioned: (groups: readonly Names[]) =>
     `Partition into ${numberWord(groups.length)} groups: ${groups.map((group) => group.join(', ')).join(' | ')}`,

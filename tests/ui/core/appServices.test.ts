@@ -226,7 +226,7 @@ describe('actions', () => {
       [3, 2],
     ];
     app.actions.slowLink(2, 3);
-    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Latency set to 200 ms on n2 – n3');
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Latency set to 200 ms on the link between n2 and n3');
     app.toasts.getState().current?.undo?.();
     expect(acted).toEqual([
       { type: 'slow', links, latency: 200_000 },
@@ -242,7 +242,7 @@ describe('actions', () => {
     app.actions.stop(4);
     app.toasts.getState().current?.undo?.();
     app.actions.undo();
-    expect(shownText()).toBe('Undone: Cut n2 – n3. Dropped messages are not recovered.');
+    expect(shownText()).toBe('Undone: Cut the link between n2 and n3. Dropped messages are not recovered.');
     app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
     app.pageState
@@ -300,7 +300,7 @@ describe('actions', () => {
     const { app, run } = appOf('open', false);
     const shownText = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.cutLink(2, 3);
-    expect(shownText()).toBe('Cut n2 – n3');
+    expect(shownText()).toBe('Cut the link between n2 and n3');
     app.actions.stop(1);
     app.actions.start(1);
     expect(shownText()).toBe('Waits for Play: Starting n1');
@@ -322,7 +322,7 @@ describe('actions', () => {
     const across = (...pairs: readonly (readonly [number, number])[]) =>
       app.actions.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
     across([1, 3]);
-    expect(shownText()).toBe('Cut n1 – n3');
+    expect(shownText()).toBe('Cut the link between n1 and n3');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
     across([1, 3]);
     expect(shownText()).toBe('No link was cut: the line crosses no connected link');

@@ -110,7 +110,11 @@ test.each([
   ['isolate 1; rejoin 1', 'Healed the links of n1 to n2, n3, n4 and n5', '已修复 n1 与 n2、n3、n4、n5 之间的链路'],
   ['cut 2>1,3,4,5', 'Cut n2 → n1, n3, n4, n5: n2 could receive, but no one heard it', '已切断 n2 到 n1、n3、n4、n5 方向的链路'],
   ['cut 1,3>2', 'Cut n1, n3 → n2', '已切断 n1、n3 到 n2 方向的链路'],
-  ['cut 1-2; cut 4>3; heal all', 'Healed n1 – n2; n4 → n3', '已修复 n1 与 n2 之间的链路以及 n4 到 n3 方向的链路'],
+  [
+    'cut 1-2; cut 4>3; heal all',
+    'Healed the links between n1 and n2, and n4 → n3',
+    '已修复 n1 与 n2 之间的链路以及 n4 到 n3 方向的链路',
+  ],
   ['split 1,2 | 3,4,5', 'Partition: n1, n2 cut off from the others', 'n1、n2 与其他节点之间出现网络分区'],
   ['hold MsgApp 1>2,3', 'Holding every MsgApp on n1 → n2, n3', ' n1 发往 n2、n3 的'],
   ['hold MsgApp all; release all', 'Stopped holding MsgApp on all links', '所有链路上'],

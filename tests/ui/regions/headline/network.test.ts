@@ -76,8 +76,11 @@ test.each([
 });
 
 test.each([
-  ['isolate 3; 4; heal 3-4', 'Only the link n3 – n4 joins the two sides. n3 cannot reach the leader.'],
-  ['cut 2,3,4,5>1; 0.2; cut 2>3', 'n1 can send, but hears no one. Its links are cut in one direction. Link n2 → n3 is also cut.'],
+  ['isolate 3; 4; heal 3-4', 'Only the link between n3 and n4 joins the two sides. n3 cannot reach the leader.'],
+  [
+    'cut 2,3,4,5>1; 0.2; cut 2>3',
+    'n1 can send, but hears no one. Its links are cut in one direction. The link n2 → n3 is also cut.',
+  ],
   [
     'hold MsgVote 1>2; split 1 | 2 | 3,4,5',
     'The network is split into three groups. One group has n1, another has n2, and the last has n3, n4 and n5.',

@@ -81,7 +81,7 @@ test.each<Sentence>([
   ['n2 exited with an error.', { type: 'exited', members: ['n2'] }],
   ['n1 is behind.', { type: 'fallsBehind', members: ['n1'] }],
   ['n3 resumed.', { type: 'fault', fault: { text: '', is: 'resume', members: [3] }, isActive: false }],
-  ['Link n1 – n3 is cut.', { type: 'fault', fault: { text: '', is: 'cut', members: [1, 3] }, isActive: true }],
+  ['The link between n1 and n3 is cut.', { type: 'fault', fault: { text: '', is: 'cut', members: [1, 3] }, isActive: true }],
   [
     '600 ms latency on all links.',
     { type: 'fault', fault: { text: '600 ms', is: 'slow', members: [], links: 'all' }, isActive: true },
