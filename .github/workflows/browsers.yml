@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian, because Ubuntu has Firefox only as a snap.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 30
     steps:

@@ -16,7 +16,7 @@ if (missingPackages().length > 0) {
 }
 if (missingPackages().length > 0) {
   console.error(
-    `These tests need Debian (such as the container node:24-bookworm), and:\n\n    sudo apt-get install ${missingPackages().join(' ')}\n`,
+    `These tests need Debian (such as the container node:26-bookworm), and:\n\n    sudo apt-get install ${missingPackages().join(' ')}\n`,
   );
   process.exitCode = 1;
 }
