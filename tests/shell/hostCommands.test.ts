@@ -106,6 +106,12 @@ test.each([
   expect(await hintsOf(text)).toEqual([expect.stringMatching(hint)]);
 });
 
+test('the members’ data folder can be given an owner, and another missing folder cannot', async () => {
+  expect(await hintsOf('chown -R etcd:etcd /var/lib/etcd || ping n1')).toEqual([]);
+  expect(await hintsOf('chown etcd /etc/etcd/etcd.conf')).toEqual(await hintsOf('chmod 600 /etc/etcd/etcd.conf'));
+  expect(await hintsOf('chown etcd /etc/etcd/etcd.conf')).toHaveLength(1);
+});
+
 test('a new member is started by the simulation', async () => {
   expect(await hintsOf('member add n2 --peer-urls=http://n2:2380 --learner', 1)).toEqual([
     expect.stringMatching(/^The simulation starts n2 for you/),

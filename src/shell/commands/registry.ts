@@ -53,8 +53,6 @@ import { withSharedFiles } from './sharedFiles.ts';
 import { runWithTimeout } from './timeout.ts';
 import { repeatCommand } from './watch.ts';
 
-const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
-
 /**
  * Every ITERATIONS_PER_PAUSE loop iterations take PAUSE_DURATION µs of virtual time, so that Ctrl-C can interrupt an infinite loop.
  */
@@ -94,9 +92,8 @@ export function commandsOf(
       now: () => clock.now(),
       random: clock.random(),
     });
-    const isPager = PAGERS.includes(name);
-    if (isPager && result.exitCode === 0) return host.show(result, streams, { code: 'noPager' });
-    return host.show(result, streams, isPager || BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
+    if (PAGERS.includes(name) && result.exitCode === 0) return host.show(result, streams, { code: 'noPager' });
+    return host.show(result, streams, hintForFailedProgram(name, args, result));
   };
   let iterations = 0;
   let outputStream: OutputStream | undefined;
@@ -140,7 +137,7 @@ export function commandsOf(
     return result;
   };
 
-  const bundled = [...BUNDLED].map((name) =>
+  const bundled = getCommandNames().map((name) =>
     define(name, async (args, context) => {
       const streams = host.streamsOf(context);
       const allButLast = name === 'head' ? negativeHead(args) : undefined;
