@@ -107,7 +107,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the console beside the cluster has room for the way back to live', async ({ page }) => {
+test('the console leaves room for the way back to live, and for the cluster', async ({ page }) => {
   await page.setViewportSize({ width: 560, height: 500 });
   await openUnseeded(page, './?embed=statement,stage,needed,timeline,console&seed=1');
   await typeLine(page, 'put a 1');
@@ -116,6 +116,11 @@ test('the console beside the cluster has room for the way back to live', async (
   const pane = page.locator('[data-region="prompt"]');
   await expect(pane.getByRole('button', { name: 'Back to live' })).toBeInViewport({ ratio: 1 });
   await expect.poll(() => page.evaluate(findTextDefects)).toEqual([]);
+
+  await page.setViewportSize({ width: 954, height: 700 });
+  const stage = page.locator('[data-region="stage"]');
+  await expect.poll(async () => (await pane.boundingBox())?.width).toBeGreaterThan(900);
+  expect((await stage.boundingBox())?.height).toBeGreaterThanOrEqual(200);
 });
 
 test('Put a key works without a console', async ({ page }) => {
