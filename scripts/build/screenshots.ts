@@ -58,6 +58,15 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await recordFrames(1, 200, 2_500);
     },
   },
+  repair: {
+    query: '?scene=figure7',
+    viewport: { width: 1280, height: 720 },
+    settings: { hall: true },
+    async play(page) {
+      await page.waitForFunction('etcdscope.run().frame().members.length === 7');
+      await evaluate(page, `while (!run.frame().members[5].truncation) await run.goToStep('next')`);
+    },
+  },
   screen: {
     async play(page) {
       await advance(page, 600);
