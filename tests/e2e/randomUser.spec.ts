@@ -66,6 +66,15 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['resize', 901, 584],
     ['open', '?scene=splitVote'],
   ],
+  'the headings of a narrow table of keys keep apart in a lesson': [
+    ['resize', 1715, 965],
+    ['open', '?lesson=L20'],
+    ...Array<Step>(12).fill(['press', 'ArrowRight']),
+    ['press', 'ArrowLeft'],
+    ['click', 'td leaseIndex 2, lease, committed and appli #3'],
+    ['click', 'button Link n2–n3, connected. Press to cut'],
+    ['press', '1'],
+  ],
   'a comparison scrolls in a tiny window': [
     ['font', 20],
     ['resize', 1280, 800],
