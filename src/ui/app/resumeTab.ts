@@ -1,6 +1,7 @@
 /** Carries what the tab is doing over a reload: reads it from the stores into the tab's record, and puts it back. */
 import type { AppServices } from '../core/appContext.tsx';
 import { keptStateOf } from '../core/keptState.ts';
+import { indexOfAnnotation } from '../core/run/annotationNavigation.ts';
 import { canAnnotate, whenStarted } from '../core/stores/runs.ts';
 import { resumeLesson } from '../learn/lessons/openLesson.ts';
 import { KEPT_DIALOGS, type StoredScreen, type StoredTab, writeTab } from '../persistence/storedTab.ts';
@@ -123,9 +124,9 @@ export function restoreInStartedRun(app: AppServices, { screen, note }: StoredTa
 function shownIn(app: AppServices): StoredTab {
   const { opened } = app.overlay.getState();
   const { editedAnnotation, annotationDraft } = app.pageState.getState();
-  const marks: readonly unknown[] = app.runs.getState().run.state().annotations.marks;
+  const { marks } = app.runs.getState().run.state().annotations;
   return {
-    note: editedAnnotation && { draft: annotationDraft, markIndex: marks.indexOf(editedAnnotation) },
+    note: editedAnnotation && { draft: annotationDraft, markIndex: indexOfAnnotation(marks, editedAnnotation) },
     lessonEditor: opened.lessonEditor,
     dialogs: Object.fromEntries(KEPT_DIALOGS.map((id) => [id, opened[id]])),
     kept: keptStateOf(app).values(),

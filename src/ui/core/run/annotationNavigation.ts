@@ -1,4 +1,5 @@
 /** Finds the annotations at the playhead. Part of the first view; the annotation UI is lazy-loaded. */
+import { deepEqual } from '../../../base/index.ts';
 import type { Mark, RunPlayback } from '../../../workers/index.ts';
 
 export type RunPosition = Pick<RunPlayback, 'playhead' | 'live'>;
@@ -32,4 +33,9 @@ export function isRevealed(question: Mark, answered: ReadonlyMap<Mark, readonly 
 export function seekOrPlayTo(run: RunPlayback, time: number): void {
   run.seek(time);
   if (time > run.live()) run.play();
+}
+
+/** Each branch has its own copy of an annotation, or none (-1), and the user may change branches while editing it. */
+export function indexOfAnnotation(marks: readonly Mark[], edited: Mark | 'new'): number {
+  return edited === 'new' ? -1 : marks.findIndex(({ at, text }) => at === edited.at && deepEqual(text, edited.text));
 }

@@ -19,7 +19,7 @@ import {
   isBilingual,
   withAnswer,
 } from '../../core/run/annotationDraft.ts';
-import { shownTime } from '../../core/run/annotationNavigation.ts';
+import { indexOfAnnotation, shownTime } from '../../core/run/annotationNavigation.ts';
 import { subjectOf } from '../../core/views/subject.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import styles from './AnnotationEditor.module.css';
@@ -34,6 +34,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const run = useRun();
   const form = useTextForm();
   const marks = useRunState((state) => state.annotations.marks);
+  const before = marks[indexOfAnnotation(marks, mark)];
   const [initial] = useState(() => draftOf(mark, language));
   const draft = usePageState((page) => page.annotationDraft) ?? initial;
   const [showsBothLanguages, setShowsBothLanguages] = useKeptState('noteEditor.showsBothLanguages', isBilingual(draft));
@@ -62,7 +63,6 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const save = () => {
     const written = annotationFromDraft(draft, at);
     if (typeof written === 'string') return setError(written);
-    const before = mark === 'new' ? undefined : mark;
     const show = opensStore === openedStore ? view : opensStore ? ({ view: 'store' } as const) : undefined;
     const kept = before?.type === written.type ? before : { of: before?.of, draw: before?.draw };
     actions.setAnnotations(
@@ -74,7 +74,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const remove = () => {
     actions.setAnnotations(
       ['annotation', 'removed', at],
-      marks.filter((other) => other !== mark),
+      marks.filter((other) => other !== before),
     );
     close();
   };
@@ -123,7 +123,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
           {error === undefined ? messages.editorTitle(formatClock(at)) : errorText}
         </span>
         {at !== now && <Button onClick={() => setChosen(now)}>{messages.moveHere(formatClock(now))}</Button>}
-        {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
+        {before !== undefined && <Button onClick={remove}>{messages.remove}</Button>}
         <Button onClick={close}>{messages.cancel}</Button>
         <Button kind="primary" onClick={save}>
           {messages.save}

@@ -60,13 +60,17 @@ function render(app: AppServices, content: ReactNode): HTMLElement {
 function addNote(app: AppServices, text: string): void {
   press(app, 'm');
   expect(app.pageState.getState().editedAnnotation).toBe('new');
-  const field = render(app, <AnnotationEditor mark="new" />).querySelector('textarea');
+  saveInEditor(app, 'new', text);
+  expect(shown(app)).toBe(text);
+}
+
+function saveInEditor(app: AppServices, mark: Mark | 'new', text: string): void {
+  const field = render(app, <AnnotationEditor mark={mark} />).querySelector('textarea');
   // React ignores a value that is set through the element's own property.
   Reflect.set(HTMLTextAreaElement.prototype, 'value', text, field);
   act(() => void field?.dispatchEvent(new Event('input', { bubbles: true })));
   act(() => void field?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true })));
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', false);
-  expect(shown(app)).toBe(text);
 }
 
 async function branchAt(app: AppServices, time: number): Promise<void> {
@@ -145,6 +149,19 @@ it.each(['step', 'between', 'branch', 'challenge'] as const)('edits no note in a
   press(app, 'm');
   expect(app.pageState.getState().editedAnnotation).toBeUndefined();
   expect(page.textContent).toBe(where === 'challenge' ? '' : ENGLISH.share.partialLesson);
+});
+
+it.each([
+  ['a copy of the note', MARKS],
+  ['no such note', MARKS.slice(1)],
+])('saves an edit after a switch to a branch that has %s', async (_, marks) => {
+  const app = await openPage(marks);
+  saveInEditor(app, { type: 'caption', at: 1_000_000, text: 'first' }, 'edited');
+  expect(
+    runOf(app)
+      .state()
+      .annotations.marks.map(({ text }) => text),
+  ).toEqual(['edited', 'second', 'third']);
 });
 
 it('opens a new note if Next step is still under way', async () => {
