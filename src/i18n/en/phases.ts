@@ -22,8 +22,7 @@ export const phases = {
     overwrite: 'Overwrite',
     append: 'Append',
     snapshot: 'Snapshot',
-    /** It begins when the leader has the acknowledgement, after the headline has said that the follower caught up. */
-    caughtUp: 'Confirmed',
+    caughtUp: 'Caught up',
   },
   simplePreVote: 'Trial vote',
   marks: { stuck: 'stuck here', abandoned: 'the client stopped waiting', failed: 'failed here' },

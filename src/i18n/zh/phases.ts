@@ -23,7 +23,7 @@ export const phases: typeof english = {
     overwrite: '覆盖',
     append: '追加',
     snapshot: '快照',
-    caughtUp: '已确认',
+    caughtUp: '已追上',
   },
   simplePreVote: '试探投票',
   marks: { stuck: '卡在这一步', abandoned: '客户端已不再等待', failed: '在这一步失败' },

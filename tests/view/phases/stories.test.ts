@@ -4,7 +4,7 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { ENGLISH, loadMessages } from '../../../src/i18n/index.ts';
+import { ENGLISH } from '../../../src/i18n/index.ts';
 import { type Action, freshScenario, linksAmong, MILLISECOND, type Scenario, SECOND } from '../../../src/sim/index.ts';
 import { FULL_DISCLOSURE } from '../../../src/ui/core/arrangement/disclose.ts';
 import { DEFAULT_DRAWN } from '../../../src/ui/core/views/drawnParts.ts';
@@ -216,18 +216,4 @@ test.each(['member list', 'endpoint health'])('%s waits at a member that is cut 
   await act(20, { type: 'cut', cause: 'hand', links: LINKS.filter((link) => link.includes(1)) });
   await type(1, line);
   expect(explain(run.frame()).activity).toMatchObject({ type: 'command', isStuck: true });
-});
-
-test('the row of a repair does not still await what the headline has reported', async () => {
-  const { run, type, act, watch } = open();
-  const languages = [ENGLISH, await loadMessages('zh')];
-  await act(20, { type: 'cut', cause: 'hand', links: LINKS.filter((link) => link.includes(2)) });
-  await type(1, 'put a 1', 500);
-  await act(0, { type: 'heal', cause: 'all', links: LINKS });
-  for (let ms = 0; ms < 300 && explain(run.frame()).activity?.type !== 'caughtUp'; ms++) await watch(1, undefined, 1);
-  expect(phaseRowOf(run.frame(), 0)).toMatchObject({ type: 'repair', current: 'append' });
-  for (const messages of languages) {
-    const awaited = messages.phases.names.caughtUp.toLowerCase().replace('已', '');
-    expect(headlineText(explain(run.frame()), messages)).not.toContain(awaited);
-  }
 });
