@@ -61,7 +61,7 @@ export {
 export type { FaultResult, MemberStart, OutcomeOf, Program, Reply, RestoreFlags, StreamEvent } from './program/effects.ts';
 export { memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export { revealedByHint } from './program/hintDisclosure.ts';
-export type { Failure, Hint } from './program/hints.ts';
+export type { Failure, Hint, HintOf } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';
 export { keyRange } from './program/keyRange.ts';
 export { type PausableTarget, pausable } from './program/pausableClient.ts';

@@ -1,7 +1,7 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
 
 import { memberName } from '../base/index.ts';
-import type { Failure, Hint } from '../console/index.ts';
+import type { Failure, Hint, HintOf } from '../console/index.ts';
 import type { Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
 import { formatKeyHint } from './formatKeyHint.ts';
@@ -265,12 +265,12 @@ function proposeIfCommand(text: string): RichText {
   return joinRich(text.split(/(?<=^lease grant SECONDS), /).map(propose), ', ');
 }
 
-function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extract<Hint, { readonly code: 'refused' }>): RichText {
+function formatRequestError({ refused, noSpace }: Hints, { error, room }: HintOf<'refused'>): RichText {
   if (error === 'noSpace') return noSpace[room ?? 'compaction'];
   return refused[error in refused ? (error as keyof typeof refused) : 'other']; // the check before it makes it one of the keys
 }
 
-function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): RichText {
+function formatDeadline(messages: Messages, hints: Hints, hint: HintOf<'deadline'>): RichText {
   const { request, endpoints, timeout, isOwnStore, diagnosis, outcome } = hint;
   // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;

@@ -1,11 +1,11 @@
 /** Formats the hints of `get`, `del` and `watch` about their keys: what the command has named, then what was probably meant. */
 import { unreachable } from '../base/index.ts';
-import type { Hint } from '../console/index.ts';
+import type { HintOf } from '../console/index.ts';
 import type { RequestedRange } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { joinRich, propose, type RichText } from './richText/proposals.ts';
 
-type KeyHint = Extract<Hint, { readonly code: 'noSuchKey' | 'nothingFound' | 'nothingDeleted' | 'watchedKeys' }>;
+type KeyHint = HintOf<'noSuchKey' | 'nothingFound' | 'nothingDeleted' | 'watchedKeys'>;
 type Hints = Messages['consoleHints'];
 
 export function formatKeyHint({ consoleHints: hints, diagnoses }: Messages, hint: KeyHint): RichText {

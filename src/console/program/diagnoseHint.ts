@@ -15,7 +15,7 @@ import {
   writeOutcomeOf,
 } from '../../view/index.ts';
 import { endpointOf, isUnsimulatedPort, memberAt } from './endpointAddress.ts';
-import type { Failure, Hint } from './hints.ts';
+import type { Failure, Hint, HintOf } from './hints.ts';
 import { checkGuesses, keyExists } from './keyGuesses.ts';
 
 /**
@@ -33,15 +33,7 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];
   if (endpoints.length > 0 && endpoints.every(isUnsimulatedPort)) return { code: 'peerPort' };
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, ownEndpoint) - 1] ?? []);
-  // `endpoint health` asks several members at once.
-  const isTried = ({ typed, member }: CallFrame) => typed === undefined || tried.some(({ ordinal }) => ordinal === member);
-  // Another job of the client may have made a later call.
-  const failedCalls = 'failedCalls' in hint ? hint.failedCalls : undefined;
-  const isOwn = (each: CallFrame) => each.client === client && (failedCalls?.includes(each.id) ?? true);
-  const lastFailed = frame.failedCalls?.[client];
-  const call =
-    frame.calls.findLast((each) => isOwn(each) && each.kind !== 'watch' && isTried(each)) ??
-    (lastFailed !== undefined && isOwn(lastFailed) ? lastFailed : undefined);
+  const call = failedCallOf(frame, hint, client, tried);
   const addresses = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
   const failure = (request: string, failedCall: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
@@ -56,15 +48,8 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       return { ...hint, ...failure(hint.request, call) };
     case 'watchWithoutLeader':
       return { ...hint, ...failure('range', undefined) };
-    case 'refused': {
-      const size = call === undefined ? 0 : call.key.length + call.value.length;
-      const recoveryStep = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, highestTermLeader(frame), size) : undefined;
-      return {
-        ...hint,
-        ...failure(call?.kind === 'get' ? 'range' : 'put', call),
-        ...(recoveryStep !== undefined && { room: recoveryStep }),
-      };
-    }
+    case 'refused':
+      return withRecoveryStep(frame, { ...hint, ...failure(call?.kind === 'get' ? 'range' : 'put', call) }, call);
     case 'compacted':
     case 'futureRevision': {
       const result = call && resultOf(frame, call.id);
@@ -82,22 +67,10 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
       return tried.length === 0 ? { ...hint, members: addresses } : hint;
     case 'noFile':
       return { ...hint, addresses };
-    case 'faultInstead': {
-      // A line's second word has its members.
-      const absent = hint.lines[0]
-        ?.split(' ')[1]
-        ?.match(/\d/g)
-        ?.map(Number)
-        .find((ordinal) => ordinal > names.length);
-      const members = new RegExp(`[\\d,]*${absent}[\\d,]*`);
-      return absent === undefined
-        ? hint
-        : { ...hint, absent: memberName(absent), lines: hint.lines.map((line) => line.replace(members, 'N')) };
-    }
-    case 'nothingFound': {
-      const { range, revision } = hint;
-      return checkGuesses(frame, range.is === 'key' && revision > 0 ? { ...hint, isThereNow: keyExists(frame, range.key) } : hint);
-    }
+    case 'faultInstead':
+      return withoutAbsentMember(hint, names.length);
+    case 'nothingFound':
+      return checkGuesses(frame, withPresence(frame, hint));
     case 'noSuchKey':
     case 'nothingDeleted':
     case 'watchedKeys':
@@ -107,8 +80,42 @@ export function diagnoseHint(frame: Frame, hint: Hint, ownEndpoint: string | und
   }
 }
 
+/** The client's latest call that the hint can be about. */
+function failedCallOf(frame: Frame, hint: Hint, client: number, tried: readonly MemberFrame[]): CallFrame | undefined {
+  // `endpoint health` asks several members at once.
+  const isTried = ({ typed, member }: CallFrame) => typed === undefined || tried.some(({ ordinal }) => ordinal === member);
+  // Another job of the client may have made a later call.
+  const failedCalls = 'failedCalls' in hint ? hint.failedCalls : undefined;
+  const isOwn = (each: CallFrame) => each.client === client && (failedCalls?.includes(each.id) ?? true);
+  const lastFailed = frame.failedCalls?.[client];
+  const latest = frame.calls.findLast((each) => isOwn(each) && each.kind !== 'watch' && isTried(each));
+  return latest ?? (lastFailed !== undefined && isOwn(lastFailed) ? lastFailed : undefined);
+}
+
+function withRecoveryStep(frame: Frame, hint: HintOf<'refused'>, call: CallFrame | undefined): Hint {
+  if (hint.error !== 'noSpace') return hint;
+  const size = call === undefined ? 0 : call.key.length + call.value.length;
+  const room = nextSpaceRecoveryStep(frame, highestTermLeader(frame), size);
+  return room === undefined ? hint : { ...hint, room };
+}
+
+function withoutAbsentMember(hint: HintOf<'faultInstead'>, memberCount: number): Hint {
+  // A line's second word has its members.
+  const ordinals = hint.lines[0]?.split(' ')[1]?.match(/\d/g)?.map(Number);
+  const absent = ordinals?.find((ordinal) => ordinal > memberCount);
+  if (absent === undefined) return hint;
+  const members = new RegExp(`[\\d,]*${absent}[\\d,]*`);
+  return { ...hint, absent: memberName(absent), lines: hint.lines.map((line) => line.replace(members, 'N')) };
+}
+
+/** A key that a read of the past did not find may exist now. */
+function withPresence(frame: Frame, hint: HintOf<'nothingFound'>): HintOf<'nothingFound'> {
+  const { range, revision } = hint;
+  return range.is === 'key' && revision > 0 ? { ...hint, isThereNow: keyExists(frame, range.key) } : hint;
+}
+
 /** For a command that no console runs: what ends the one that the cluster still has, preferably the client's own. */
-export function hintWithoutConsole(frame: Frame, hint: Extract<Hint, { code: 'endsByInterrupt' }>, client: number): Hint {
+export function hintWithoutConsole(frame: Frame, hint: HintOf<'endsByInterrupt'>, client: number): Hint {
   const { command } = hint;
   if (command === 'watch') {
     const isOpen = frame.calls.some(({ kind, state, partOf }) => kind === 'watch' && state === 'open' && partOf === undefined);
@@ -135,7 +142,7 @@ function outcomeOf(frame: Frame, call: CallFrame | undefined): Failure {
 }
 
 /** A hint about a write whose outcome was unknown when the hint was printed. */
-export type UnknownOutcomeHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & Required<Pick<Failure, 'open'>>;
+export type UnknownOutcomeHint = HintOf<'deadline' | 'refused'> & Required<Pick<Failure, 'open'>>;
 
 export function isUnknownOutcomeHint(hint: Hint): hint is UnknownOutcomeHint {
   return (hint.code === 'deadline' || hint.code === 'refused') && hint.open !== undefined;

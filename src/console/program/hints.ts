@@ -245,6 +245,8 @@ export function withFailedCalls(hint: Hint, failedCalls: readonly number[]): Hin
   return isOfCall && failedCalls.length > 0 ? { ...hint, failedCalls } : hint;
 }
 
+export type HintOf<Code extends Hint['code']> = Extract<Hint, { readonly code: Code }>;
+
 /** The fields that `diagnoseHint` adds to the hint of a failed request. */
 export interface Failure extends FailedCalls {
   /** Why the client could ask no member. `members` lists the valid addresses. */

@@ -1,9 +1,9 @@
 /** Looks up a hint's guesses in the frame, which needs no request, so that a proposed line does not find nothing again. */
 import { byText, keyBytes } from '../../base/index.ts';
 import type { Frame } from '../../view/index.ts';
-import type { Hint, KeyAdvice, KeyGuess } from './hints.ts';
+import type { Hint, HintOf, KeyAdvice, KeyGuess } from './hints.ts';
 
-type KeyHint = Extract<Hint, { readonly code: 'noSuchKey' | 'nothingFound' | 'nothingDeleted' | 'watchedKeys' }>;
+type KeyHint = HintOf<'noSuchKey' | 'nothingFound' | 'nothingDeleted' | 'watchedKeys'>;
 
 export function checkGuesses(frame: Frame, hint: KeyHint): Hint {
   const { guesses = [] } = hint;
@@ -13,7 +13,7 @@ export function checkGuesses(frame: Frame, hint: KeyHint): Hint {
 }
 
 /** A watch is for later changes, so a likely guess needs no key yet. A watch of a key that exists was meant as it is. */
-function adviceForWatch(frame: Frame, { range, pattern, guesses = [] }: Extract<Hint, { code: 'watchedKeys' }>): KeyAdvice {
+function adviceForWatch(frame: Frame, { range, pattern, guesses = [] }: HintOf<'watchedKeys'>): KeyAdvice {
   const isLiteral = (range.is === 'key' || range.is === 'prefix') && hasKeyIn(frame, range, 0);
   if (isLiteral) return { pattern: undefined, guesses: pattern === undefined ? guesses : [] };
   return { guesses: guesses.map((guess) => ({ ...guess, isOffered: guess.isOffered || hasKeyIn(frame, guess.range, 0) })) };
