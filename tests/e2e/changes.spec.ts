@@ -193,6 +193,16 @@ test('in a very low list, Now keeps clear of the button that maximizes it', asyn
   });
 });
 
+test('a legend above the list keeps clear of the button that maximizes it', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 945 });
+  await openPage(page);
+  await page.getByRole('button', { name: 'Detailed' }).click();
+  // The note's editor takes the place of the table of data.
+  await page.getByRole('button', { name: 'Add a note or question' }).click();
+  const line = await boxOf(page.locator('[data-maximizable="quorum"] [data-fills]'));
+  expect(line.x + line.width).toBeLessThanOrEqual((await boxOf(maximizeButton(page, 'quorum'))).x);
+});
+
 test('an embed asks for the list', async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 480 });
   await page.goto('./?embed=stage,log,changes&seed=1&language=en');
