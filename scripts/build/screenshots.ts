@@ -77,7 +77,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
         statement: 0.96,
         stage: 0.96,
         log: 0.91,
-        changes: 0.92,
+        changes: 0.8,
         prompt: 0.5,
         timeline: 0.35,
       });
