@@ -59,4 +59,15 @@ test('a commit has its own lines, is marked in both kinds of log, and is still t
 
   await headline(page).getByRole('button', { name: 'Why?' }).click();
   await expect(page.locator('section[data-panel="inspector"]').getByRole('heading', { name: /^Why .* committed/ })).toBeVisible();
+
+  await test.step('a reload adds no step if the user has dismissed it', async () => {
+    await page.getByRole('button', { name: 'View', exact: true }).click();
+    await page.getByRole('menuitem', { name: /^Clear the screen/ }).click();
+    await expect(headline(page)).not.toHaveAttribute('data-step');
+    await page.reload();
+    await ready(page);
+    // The historian answers in order, so a step that the page has asked for would come first.
+    await inPage(page, (run) => run.query('digests', run.live()));
+    expect(await inPage(page, (run) => run.state().step)).toBeUndefined();
+  });
 });

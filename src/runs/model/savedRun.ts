@@ -41,6 +41,8 @@ export interface NamedClient {
 export interface Place {
   readonly at: SimTime;
   readonly isPlaying: boolean;
+  /** The page showed no step, so it opens without one even if there is one at this time. Only autosave stores this. */
+  readonly isBetweenSteps?: boolean | undefined;
 }
 
 export interface SavedConsoles {

@@ -67,7 +67,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, 
 
   function poll(): void {
     const run = runToSave();
-    const { phase, playing, isScrubbing, annotations } = run.state();
+    const { phase, playing, isScrubbing, annotations, step } = run.state();
     const context = contextOf(run);
     const { sessions, history } = context;
     const isMoving = playing || isScrubbing;
@@ -76,6 +76,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean, 
       run,
       phase,
       playing,
+      step,
       annotations,
       run.journal().length,
       run.pendingActions(),

@@ -3,7 +3,7 @@
  * each write is one transaction.
  */
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
-import { type Checkpoint, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
+import { type Checkpoint, currentStep, type JournalEntry, plannedEntries, type Run, type Scenario } from '../../workers/index.ts';
 import { allSessionsOf } from '../core/consoles/consoleState.ts';
 import type { ConsoleTab, Sessions } from '../core/consoles/consoles.ts';
 import type { AwaitingInput } from '../core/stores/branches.ts';
@@ -156,6 +156,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       live: run.live(),
       playhead: run.playhead(),
       isPlaying: run.state().playing,
+      isBetweenSteps: currentStep(run.state(), run.playhead()) === undefined,
       undone: run.pendingActions(),
       origins: run.origins(),
       userState: userStateOf(run).getState(),

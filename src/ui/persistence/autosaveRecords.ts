@@ -21,7 +21,10 @@ export interface TabHistory {
 
 /** The small, frequently changing part of a stored run. */
 export interface TabRecord
-  extends Pick<SerializedRun, 'live' | 'playhead' | 'isPlaying' | 'undone' | 'origins' | 'userState' | 'examples' | 'about'> {
+  extends Pick<
+    SerializedRun,
+    'live' | 'playhead' | 'isPlaying' | 'isBetweenSteps' | 'undone' | 'origins' | 'userState' | 'examples' | 'about'
+  > {
   readonly tab: string;
   /** ms since 1970. */
   readonly savedAt: number;

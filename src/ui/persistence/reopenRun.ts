@@ -16,14 +16,14 @@ const sources = new WeakMap<Run, SerializedRun>();
 /** Continues a run where it was left. */
 export function reopenRun(serialized: SerializedRun): OpenedRun {
   const { scenario, journal, live, playhead, isPlaying, undone, examples, about, sessions, checkpoint } = serialized;
-  const { origins, userState } = serialized;
+  const { origins, userState, isBetweenSteps } = serialized;
   const run = openSavedRun(
     {
       ...about,
       scenario,
       journal: [...journal, ...undone.map((action, i) => ({ at: live, order: journal.length + i, action }))],
       end: live,
-      place: { at: playhead, isPlaying },
+      place: { at: playhead, isPlaying, isBetweenSteps },
       consoles: { tabs: (sessions?.tabs ?? []).map(resumableTab), front: 0 },
       digests: [],
     },

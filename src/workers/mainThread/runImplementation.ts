@@ -115,7 +115,7 @@ export function openPageRun(
     if (!isDisposed) actions.restorePending(setup.pendingActions ?? []);
     if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
     pauseAtMark(-1);
-    if (setup.place !== undefined) steps.restore();
+    steps.restore(setup.place);
     settleIdle();
   }
 
@@ -158,7 +158,7 @@ export function openPageRun(
     if (setup.place !== undefined && setup.place.at < trace.playhead() && trace.playhead() === from.at && !state().atLive)
       seekTo(setup.place.at);
     publish();
-    if (setup.place !== undefined) steps.restore();
+    steps.restore(setup.place);
   }
 
   /** Reports only the first failure, which causes the later ones, and resolves everything that waits for a worker. */

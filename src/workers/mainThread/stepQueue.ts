@@ -1,4 +1,5 @@
 /** Performs the presses of Next step and Previous step one after another, because each waits for the historian. */
+import type { RunSetup } from '../shared/runSetup.ts';
 import type { RunPlayback, StepDirection } from './run/playbackInterface.ts';
 import type { StepContext } from './stepNavigation.ts';
 
@@ -8,7 +9,7 @@ const MAX_QUEUED_STEPS = 10;
 interface StepQueue {
   enqueue(direction: StepDirection): Promise<void>;
   /** A run that was left paused at a step shows that step again. */
-  restore(): void;
+  restore(place: RunSetup['place']): void;
   isBusy(): boolean;
 }
 
@@ -37,7 +38,8 @@ export function createStepQueue(context: Dependencies): StepQueue {
         });
       return last;
     },
-    restore() {
+    restore(place) {
+      if (place === undefined || place.isBetweenSteps === true) return;
       const { playing, missing } = context.trace.publisher.state();
       if (playing || missing !== undefined) return;
       // Without the event log, the story's lines stay.

@@ -18,6 +18,8 @@ export interface SerializedRun {
   readonly live: number;
   readonly playhead: number;
   readonly isPlaying: boolean;
+  /** See `Place`. */
+  readonly isBetweenSteps?: boolean | undefined;
   /** Actions that were accepted and have not run yet. */
   readonly undone: readonly Action[];
   /** Of `journal`, followed by `undone`. This and `userState` are missing in records of release 0.12.0 and earlier. */
