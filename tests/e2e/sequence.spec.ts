@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, openPage, SECOND } from './helpers.ts';
+import { advanceBy, openPage, SECOND, typeLine } from './helpers.ts';
 import { openView } from './navigation.ts';
 
 test('opens on the latest write, inspects an event by keyboard, and exports what it shows', async ({ page }) => {
@@ -45,4 +45,17 @@ test('opens on the latest write, inspects an event by keyboard, and exports what
     await expect(region.getByRole('button', { name: 'Fixed range' })).toBeVisible();
     expect(await exported('Save as Mermaid text')).toContain('apply');
   });
+});
+
+test('a screen reader is not given the previous request while the next one is under way', async ({ page }) => {
+  await openPage(page);
+  await advanceBy(page, SECOND);
+  await openView(page, 'sequence');
+  const events = page.locator('[data-region="sequence"]').getByRole('listitem');
+  await expect(events.first()).toContainText('put color green');
+  await typeLine(page, 'put a 1');
+  await advanceBy(page, 5_000);
+  await expect(events).toHaveCount(0);
+  await advanceBy(page, SECOND);
+  await expect(events.first()).toContainText('put a 1');
 });

@@ -39,7 +39,7 @@ export function SequenceDiagram() {
     setFolded(controller.painted()?.diagram.isFolded ?? false);
     // An exchange that unfolds changes too often for a screen reader.
     const shown = controller.painted()?.input.exchange;
-    if (!shown?.isUnfolding) setExchange(shown);
+    setExchange(shown?.isUnfolding ? undefined : shown);
   }, 'second');
 
   useEffect(() => app.sequence.subscribe(({ filter }, before) => filter !== before.filter && app.scheduler.invalidate()), [app]);
