@@ -14,12 +14,14 @@ import {
   advanceUntil,
   advanceUntilAnswered,
   allAgree,
+  boxOf,
   inPage,
   leaderOf,
   memberState,
   openPage,
   prompt,
   SECOND,
+  typeLine,
 } from './helpers.ts';
 import { actionButton, moreLinesButton, openSideConsoles } from './navigation.ts';
 
@@ -72,4 +74,19 @@ for (const [name, viewport, presentation] of [
     await expect.poll(() => lastAnnouncement(page)).toContain(await smallLine(page).innerText());
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     for (const member of [1, 2, 3, 4, 5]) await expect(memberState(page, member)).toHaveAttribute('data-value', 'yellow');
+
+    if (!presentation) return;
+    await test.step('the offer to send a late write earlier is in view, and covers no line', async () => {
+      await advanceBy(page, 2 * SECOND);
+      const { leader: cutOff } = await leaderOf(page);
+      await actionButton(page, 'split').click();
+      await advanceBy(page, 4 * SECOND);
+      await typeLine(page, `put color red --endpoints n${cutOff}:2379`);
+      await advanceBy(page, 6 * SECOND);
+      const offer = consoles.locator('[data-landmark="offer"]');
+      await expect(offer).toBeInViewport({ ratio: 0.9 });
+      const { y, height } = await boxOf(offer);
+      const hint = await boxOf(page.getByRole('log').filter({ hasText: 'color red' }).locator('[data-landmark="hint"]'));
+      expect(hint.y).toBeGreaterThan(y + height - 1);
+    });
   });

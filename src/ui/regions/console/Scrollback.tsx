@@ -30,6 +30,7 @@ import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
+import { EarlierWriteOffer } from './EarlierWriteOffer.tsx';
 import { InspectButton } from './InspectButton.tsx';
 import { currentLinesOf } from './output/currentLines.ts';
 import { HintText, type SessionHintLine } from './output/HintText.tsx';
@@ -183,6 +184,23 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
       {childrenOf(line)}
     </ScrollbackLine>
   );
+  const groups = groupTables(shown);
+  const rows = groups.map((group) =>
+    Array.isArray(group) ? (
+      <OutputTable
+        key={group[0]?.number}
+        lines={group}
+        isQuiet={group.every(isQuiet)}
+        hasCursor={group.some(({ number }) => number === cursor)}
+      >
+        {group.map(renderLine)}
+      </OutputTable>
+    ) : (
+      renderLine(group)
+    ),
+  );
+  // The offer precedes the error's hint, whose end may lie below the console.
+  const hintAt = groups.findIndex((group) => !Array.isArray(group) && landmarks.get(group.number) === 'hint');
 
   return (
     <FillPromptContext value={fill}>
@@ -212,20 +230,7 @@ export function Scrollback({ tab, until, label, scroll, children }: ScrollbackPr
             </button>
           )}
           {invitesTyping && <p className={styles.empty}>{messages.console.empty}</p>}
-          {groupTables(shown).map((group) =>
-            Array.isArray(group) ? (
-              <OutputTable
-                key={group[0]?.number}
-                lines={group}
-                isQuiet={group.every(isQuiet)}
-                hasCursor={group.some(({ number }) => number === cursor)}
-              >
-                {group.map(renderLine)}
-              </OutputTable>
-            ) : (
-              renderLine(group)
-            ),
-          )}
+          {rows.toSpliced(hintAt < 0 ? rows.length : hintAt, 0, <EarlierWriteOffer key="offer" tab={tab} />)}
           {children}
         </div>
       </div>

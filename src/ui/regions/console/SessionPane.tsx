@@ -9,7 +9,6 @@ import { useDisclosure } from '../../core/disclosureContext.tsx';
 import { usePublishedFrame, useRun } from '../../core/hooks.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
-import { EarlierWriteOffer } from './EarlierWriteOffer.tsx';
 import { EndpointStatus } from './EndpointStatus.tsx';
 import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
 import { HiddenOutput } from './hidden/HiddenOutput.tsx';
@@ -118,7 +117,6 @@ export function SessionPane({
         {isTouch && open && roles && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback key={tab.client} tab={tab} until={until} label={messages.output(name)} scroll={scroll}>
-            <EarlierWriteOffer tab={tab} />
             <PendingLines
               id={pendingLinesId}
               tab={tab}

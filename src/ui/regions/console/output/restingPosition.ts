@@ -66,7 +66,7 @@ export function restingTop(log: HTMLElement): number {
   const command = find('command');
   if (command === null) return log.scrollHeight;
   const commandTop = offsetIn(log, command);
-  if (error !== null) return Math.max(commandTop, topForError(log, error, find('hint') ?? error, find('offer')));
+  if (error !== null) return Math.max(commandTop, topForError(log, error, find('hint') ?? find('offer') ?? error));
   const answerTop = offsetIn(log, find('answer') ?? command);
   const answerLineCount = Math.min(MIN_ANSWER_LINES, Math.ceil(lineCount / 3));
   const fits = Math.round((answerTop - commandTop) / lineHeight) <= lineCount - answerLineCount;
@@ -74,11 +74,10 @@ export function restingTop(log: HTMLElement): number {
 }
 
 /** Shows an error and its hint. If they do not both fit, the view starts at the error, or at a hint that corrects the command. */
-function topForError(log: HTMLElement, error: Element, hint: Element, offer: Element | null): number {
+function topForError(log: HTMLElement, error: Element, hint: Element): number {
   const first = hint.querySelector('[data-proposal]') === null ? error : hint;
   const hintBottom = offsetIn(log, hint) + hint.getBoundingClientRect().height;
-  const offerHeight = offer?.getBoundingClientRect().height ?? 0;
-  return Math.min(hintBottom + offerHeight - log.clientHeight, offsetIn(log, first));
+  return Math.min(hintBottom - log.clientHeight, offsetIn(log, first));
 }
 
 export function lineHeightOf(log: HTMLElement): number {
