@@ -4,6 +4,7 @@
  * @covers src/ui/learn/challenge
  */
 import { expect } from '@playwright/test';
+import { openImageExport, readImageTexts, saveSvg } from './exportedImage.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, closeToast, inPage, openPage, pauseWhenReady, prompt, replacing, SECOND } from './helpers.ts';
 import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
@@ -26,6 +27,14 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await advanceBy(page, 9 * SECOND);
   await expect(bar.locator('[data-challenge-result]')).toHaveText('Time is up.');
   await bar.getByRole('button', { name: 'Hint' }).click();
+
+  await test.step('an exported image has the verdict and the hint', async () => {
+    await openImageExport(page);
+    const { texts, defects } = await readImageTexts(page, await saveSvg(page));
+    expect(texts.join(' ')).toMatch(/Time is up\..*Hint 1 of 1: A new/);
+    expect(defects).toEqual([]);
+    await page.keyboard.press('Escape');
+  });
 
   await replacing(page, () => bar.getByRole('button', { name: 'Start over' }).click());
   await expect(bar).toHaveAttribute('data-challenge', 'open');

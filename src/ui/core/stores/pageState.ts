@@ -9,6 +9,12 @@ import { DEFAULT_KEY } from '../run/drill.ts';
 import type { ExampleCallsByRun } from '../run/exampleCalls.ts';
 import type { LessonView, RowView } from '../views/subject.ts';
 
+export interface ChallengeRemark {
+  readonly title: string | undefined;
+  /** Inline markup. */
+  readonly text: string | undefined;
+}
+
 export type ChallengeActions = Pick<ChallengeRules, 'allowed' | 'hiddenActions'>;
 
 /** 'forward' is a clicker's Next, which also passes a question, because a clicker cannot answer. */
@@ -72,6 +78,8 @@ export interface PageState {
   readonly showsAllRules: boolean;
   /** The stop that the lesson player shows, for exported images. */
   readonly lessonStop: LessonStop | undefined;
+  /** The verdict or feedback and the hint that a challenge shows, for exported images. */
+  readonly challengeRemarks: readonly ChallengeRemark[];
   /** The action that the lesson's primary button performs. Doing it in another way advances the lesson too. */
   readonly stepAction: Action | undefined;
   /** The kinds of action that a challenge allows, until its verdict. Undefined: all. */
@@ -118,6 +126,7 @@ export function createPageState(): PageStateStore {
     showsDepartures: false,
     showsAllRules: false,
     lessonStop: undefined,
+    challengeRemarks: [],
     stepAction: undefined,
     challengeActions: undefined,
     prompt: undefined,

@@ -17,6 +17,7 @@ import { isFocusFree } from '../../core/focus/focusRecovery.ts';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useArrangement, useLanguage, useTimedFrame } from '../../core/hooks.ts';
 import { scrollToShow } from '../../core/rendering/scrollToShow.ts';
+import type { ChallengeRemark } from '../../core/stores/pageState.ts';
 import { useDrawn } from '../../core/views/drawnContext.ts';
 import { useTextForm } from '../../core/views/textForm.ts';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
@@ -74,17 +75,19 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold = NEVER_FOLD
   const form = useTextForm();
   const left = useTimedFrame(({ time }) => (challenge === undefined ? 0 : timeLeft(challenge, time)));
   const builtIn = useBuiltInChallenge(challenge);
+  const result = useResult(state);
   useTaskAnnouncement(challenge);
   // Feedback on an earlier step stays on screen, but spoken again it would sound as if the latest step were wrong.
   const isOutdated = isMissEarlier && verdict === undefined;
   const announceResult = useAnnouncedElement();
   const hintText = challenge?.hints[hint]?.[language];
   useAnnouncement(hintText && joinSentences([texts.hint(hint + 1, challenge.hints.length), stripMarkup(hintText)]));
-  if (challenge === undefined) return undefined;
-  const { hints } = challenge;
-  const rules = verdict === undefined && <Rules challenge={challenge} left={left} />;
   const hasPassed = verdict !== undefined && isPassed(verdict);
-  const shownHint = hasPassed || (isAlwaysBrief && verdict !== undefined) ? undefined : hints[hint];
+  const hidesHint = hasPassed || (isAlwaysBrief && verdict !== undefined);
+  const shownHint = hintText && !hidesHint ? { title: texts.hint(hint + 1, challenge.hints.length), text: hintText } : undefined;
+  usePublishedRemarks(result, shownHint);
+  if (challenge === undefined) return undefined;
+  const rules = verdict === undefined && <Rules challenge={challenge} left={left} />;
   // A hint takes the story's room.
   const hasStory = !isBrief && !hasPassed && shownHint === undefined;
   const header = (
@@ -117,11 +120,7 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold = NEVER_FOLD
   );
   const footer = (
     <p ref={hintElement} className={styles.hint}>
-      {shownHint && (
-        <>
-          <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
-        </>
-      )}
+      {shownHint && <Remark {...shownHint} />}
     </p>
   );
   return (
@@ -140,7 +139,12 @@ export function ChallengeBar({ isBrief: isAlwaysBrief = false, fold = NEVER_FOLD
       footer={footer}
     >
       <p className={styles.text} ref={isOutdated ? undefined : announceResult} data-challenge-result>
-        <Result {...state} challenge={challenge} />
+        {verdict && (
+          <>
+            <Icon name={hasPassed ? 'check' : 'close'} />{' '}
+          </>
+        )}
+        <Remark {...result} />
       </p>
     </Banner>
   );
@@ -258,31 +262,48 @@ function Rules({ challenge, left }: { readonly challenge: Challenge; readonly le
   );
 }
 
-function Result({ challenge, verdict, miss, isMissEarlier }: ChallengeState & { readonly challenge: Challenge }) {
+/** The verdict, or until there is one the latest feedback. */
+function useResult({ challenge, verdict, miss, isMissEarlier }: ChallengeState): ChallengeRemark {
   const texts = useMessages().challenge;
   const language = useLanguage();
-  const text = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
+  const text = challenge?.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
   const feedback = text && isMissEarlier ? texts.earlier(text) : text;
   const isDeadEnd = useIsDeadEnd(challenge);
-  if (verdict === undefined)
-    return (
-      <>
-        {isDeadEnd && <b>{texts.deadEnd} </b>}
-        {feedback && <InlineMarkup>{feedback}</InlineMarkup>}
-      </>
-    );
+  if (challenge === undefined || verdict === undefined) return { title: isDeadEnd ? texts.deadEnd : undefined, text: feedback };
   const { outcome, kind, at } = verdict;
-  const hasPassed = isPassed(verdict);
   const details = {
     forbidden: kind && texts.notAllowed(texts.kinds[kind]),
     violated: (!isMissEarlier && text) || texts.didNotHold(`\`${challenge.always}\``, formatClock(at)),
     changedStart: texts.actedBefore(formatClock(challenge.run.end)),
   };
   const explanations: Readonly<Partial<Record<typeof outcome, string | undefined>>> = details;
+  return {
+    title: texts.outcomes[outcome],
+    text: isPassed(verdict) ? challenge.why?.[language] : (explanations[outcome] ?? feedback),
+  };
+}
+
+/** Publishes the remarks for exported images. */
+function usePublishedRemarks(result: ChallengeRemark, hint: ChallengeRemark | undefined): void {
+  const { pageState } = useApp();
+  const { title, text } = result;
+  const { title: hintTitle, text: hintText } = hint ?? {};
+  useEffect(() => {
+    const remarks = [
+      { title, text },
+      { title: hintTitle, text: hintText },
+    ];
+    pageState.setState({ challengeRemarks: remarks.filter((remark) => remark.title || remark.text) });
+    return () => pageState.setState({ challengeRemarks: [] });
+  }, [pageState, title, text, hintTitle, hintText]);
+}
+
+function Remark({ title, text }: ChallengeRemark) {
   return (
     <>
-      <Icon name={hasPassed ? 'check' : 'close'} /> <b>{texts.outcomes[outcome]}</b>{' '}
-      <InlineMarkup>{(hasPassed ? challenge.why?.[language] : (explanations[outcome] ?? feedback)) ?? ''}</InlineMarkup>
+      {title && <b>{title}</b>}
+      {title && ' '}
+      {text && <InlineMarkup>{text}</InlineMarkup>}
     </>
   );
 }
