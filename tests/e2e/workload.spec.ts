@@ -4,6 +4,7 @@
  * @covers src/ui/features/workload
  */
 import { expect } from '@playwright/test';
+import { openImageExport, readImageTexts, saveSvg } from './exportedImage.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
 
@@ -35,4 +36,9 @@ test('a stalled leader disk under a workload shows in the chart', async ({ page 
   await expect.poll(async () => Math.max(...(await column(2)))).toBeGreaterThan(0);
   expect(Math.min(...(await column(1)))).toBeLessThan(4);
   expect(await inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'workload').length)).toBe(1);
+
+  await openImageExport(page);
+  const { texts, defects } = await readImageTexts(page, await saveSvg(page));
+  expect(texts.join(' '), 'an exported image has the chart').toContain('errors/s');
+  expect(defects).toEqual([]);
 });

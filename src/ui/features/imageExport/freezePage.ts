@@ -13,6 +13,8 @@ import type { SequenceView } from '../../core/stores/sequence.ts';
 import type { SettingsStore } from '../../core/stores/settings.ts';
 import { userStateOf } from '../../core/stores/userState.ts';
 
+const SECOND = 1_000_000;
+
 export interface FrozenPage {
   readonly run: Run;
   readonly opened: OpenedState;
@@ -62,8 +64,9 @@ function freezeRun(run: Run): Run {
   const playhead = run.playhead();
   const live = run.live();
   const state = { ...run.state(), playing: false };
+  const workload = run.timeline().workload?.filter(({ second }) => second * SECOND <= playhead);
   // Cloned because the run mutates its timeline in place.
-  const timeline = structuredClone(timelineUntil(run.timeline(), playhead));
+  const timeline = structuredClone({ ...timelineUntil(run.timeline(), playhead), workload });
   return {
     ...run,
     state: () => state,

@@ -63,7 +63,7 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
   const scrubbing = useScrubbing(canvas, plot, LABELS_BOTTOM, tokens.scale);
   const disclosure = useDisclosure();
   const { future, switches } = disclosure;
-  const hasChart = useRunState(() => run.timeline().workload !== undefined) && excerpt === undefined;
+  const hasChart = useRunState(() => run.timeline().workload !== undefined);
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const found = useRunState((state) => state.violations);
   const violations = useMemo(() => violationMarkers(messages, found, switches), [messages, found, switches]);

@@ -28,12 +28,13 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   const maxCount = Math.max(1, ...samples.map(({ ok, errors }) => ok + errors));
   const maxLatency = Math.max(MIN_LATENCY_SCALE, ...samples.map((sample) => meanLatency(sample) ?? 0));
 
-  ctx.font = `500 ${tokens.px('--fs-0')}px ${tokens.text('--font-ui')}`;
+  const fontSize = tokens.px('--fs-0');
+  ctx.font = `500 ${fontSize}px ${tokens.text('--font-ui')}`;
   ctx.textAlign = 'right';
-  ctx.textBaseline = 'top';
+  ctx.textBaseline = 'middle';
   ctx.fillStyle = tokens.text('--text-2');
-  if (samples.length > 0) ctx.fillText(`${maxCount}/s`, plot.left - 3, 0, plot.left - 3);
-  ctx.fillText(formatLatency(maxLatency), plot.left - 3, barsBase + GAP, plot.left - 3);
+  if (samples.length > 0) paintAxisLabel(ctx, `${maxCount}/s`, plot.left - 3, fontSize / 2);
+  paintAxisLabel(ctx, formatLatency(maxLatency), plot.left - 3, barsBase + GAP + fontSize / 2);
 
   ctx.save();
   ctx.beginPath();
@@ -41,29 +42,35 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.clip();
   ctx.fillStyle = tokens.text('--border');
   for (const base of [barsBase, latencyBase]) ctx.fillRect(plot.left, base, plot.right - plot.left, 1);
-  const line = new Path2D();
-  let isLineOpen = false;
-  for (const sample of samples) {
-    const left = xOf(plot, sample.second * SECOND);
-    const right = xOf(plot, Math.min(live, (sample.second + 1) * SECOND));
-    const width = Math.max(1, right - left - 1);
+  const columns = samples.map((sample) => ({
+    sample,
+    left: xOf(plot, sample.second * SECOND),
+    right: xOf(plot, Math.min(live, (sample.second + 1) * SECOND)),
+  }));
+  for (const { sample, left, right } of columns) {
+    // When zoomed in, a second is wider than the plot.
+    const width = Math.max(1, Math.min(plot.right, right - 1) - left);
     const okHeight = barHeight(sample.ok, maxCount, barsBase);
     const errorHeight = barHeight(sample.errors, maxCount, barsBase);
     ctx.fillStyle = tokens.mix(tokens.text('--text-2'), tokens.text('--panel'), 0.7);
     ctx.fillRect(left, barsBase - okHeight, width, okHeight);
     if (errorHeight > 0) hatch(ctx, left, Math.max(0, barsBase - okHeight - errorHeight), width, errorHeight, tokens);
+  }
+  ctx.beginPath();
+  let isLineOpen = false;
+  for (const { sample, left, right } of columns) {
     const latency = meanLatency(sample);
     if (latency !== undefined) {
       const y = latencyBase - 1 - (latency / maxLatency) * (latencyBase - barsBase - GAP - 2);
-      if (isLineOpen) line.lineTo(left, y);
-      else line.moveTo(left, y);
-      line.lineTo(right, y);
+      if (isLineOpen) ctx.lineTo(left, y);
+      else ctx.moveTo(left, y);
+      ctx.lineTo(right, y);
     }
     isLineOpen = latency !== undefined;
   }
   ctx.strokeStyle = tokens.text('--text');
   ctx.lineWidth = 1.5;
-  ctx.stroke(line);
+  ctx.stroke();
 
   // As on the timeline, the run is faded after the playhead.
   const head = xOf(plot, playhead);
@@ -73,6 +80,15 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.globalAlpha = 1;
   ctx.fillStyle = tokens.text('--text');
   ctx.fillRect(head - 0.5, 0, 1, height);
+  ctx.restore();
+}
+
+/** Narrows a text that would begin left of the canvas. The recorder of exported images has no `maxWidth`. */
+function paintAxisLabel(ctx: CanvasRenderingContext2D, text: string, right: number, y: number): void {
+  ctx.save();
+  ctx.translate(right, y);
+  ctx.scale(Math.min(1, right / ctx.measureText(text).width), 1);
+  ctx.fillText(text, 0, 0);
   ctx.restore();
 }
 
@@ -88,9 +104,7 @@ function hatch(ctx: CanvasRenderingContext2D, x: number, y: number, width: numbe
   ctx.clip();
   ctx.fillStyle = tokens.text('--panel');
   ctx.fill();
-  // When zoomed in, a bar is wider than the canvas.
-  const end = Math.min(x + width, ctx.canvas.width);
-  for (let from = Math.max(0, x) - height; from < end; from += GAP) {
+  for (let from = Math.max(0, x) - height; from < x + width; from += GAP) {
     ctx.moveTo(from, y + height);
     ctx.lineTo(from + height, y);
   }
