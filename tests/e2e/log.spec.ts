@@ -32,15 +32,10 @@ test('Figure 7', async ({ page }) => {
 
   await test.step('an exported image has the whole log by default, and otherwise the range asked for', async () => {
     const save = page.getByRole('button', { name: 'Save as SVG' });
-    /** The indexes in the image, from the log's header row. */
+    /** The indexes in the image, from the log's header row, which is painted last. */
     const exportedIndexes = async () => {
       const [, afterLabel = ''] = (await saveSvg(page)).split('>Index<');
-      const numbers = [...afterLabel.matchAll(/>(\d+)</g)].map(([, number]) => Number(number));
-      // The first row's first term ends the sequence.
-      return numbers.slice(
-        0,
-        numbers.findIndex((number, at) => number !== (numbers[0] ?? 0) + at),
-      );
+      return [...afterLabel.matchAll(/>(\d+)</g)].map(([, number]) => Number(number));
     };
     await openImageExport(page);
     await page.getByRole('radio', { name: 'Raft log' }).check();

@@ -15,13 +15,23 @@ export interface CaptureContext {
 
 /** @returns the items in viewport px, back to front */
 export function captureDom(root: Element, context: CaptureContext): readonly DisplayItem[] {
-  const items: DisplayItem[] = [];
-  visit(root, 1, items, context);
-  return items;
+  const stack: Stack = { items: [], raised: [] };
+  visit(root, 1, stack, context);
+  return flatten(stack);
+}
+
+/** The content of a stacking context. A descendant with a z-index lies above all the rest, wherever it is in the tree. */
+interface Stack {
+  readonly items: DisplayItem[];
+  readonly raised: { readonly zIndex: number; readonly items: readonly DisplayItem[] }[];
+}
+
+function flatten({ items, raised }: Stack): DisplayItem[] {
+  return [...items, ...raised.toSorted((a, b) => a.zIndex - b.zIndex).flatMap((each) => each.items)];
 }
 
 /** @param parentOpacity the combined opacity of all ancestors */
-function visit(element: Element, parentOpacity: number, into: DisplayItem[], context: CaptureContext): void {
+function visit(element: Element, parentOpacity: number, parent: Stack, context: CaptureContext): void {
   const style = getComputedStyle(element);
   const opacity = parentOpacity * Number(style.opacity);
   // `inset(50%)` marks content that is for screen readers only.
@@ -29,11 +39,14 @@ function visit(element: Element, parentOpacity: number, into: DisplayItem[], con
   // A closed `details` still lays its content out.
   if (element.matches('details:not([open]) > :not(summary)')) return;
   const isVisible = style.visibility === 'visible';
+  const zIndex = Number(style.zIndex) || 0;
+  const into: DisplayItem[] = zIndex > 0 ? [] : parent.items;
+  if (zIndex > 0) parent.raised.push({ zIndex, items: into });
   if (element.namespaceURI === 'http://www.w3.org/2000/svg' && element.localName !== 'svg') {
     if (element.localName === 'text') into.push(...(isVisible ? captureSvgText(element as SVGTextElement, opacity) : []));
     else {
       if (isVisible && isGeometry(element)) into.push(...captureSvgShape(element, style, opacity));
-      for (const child of element.children) visit(child, opacity, into, context);
+      for (const child of element.children) visit(child, opacity, { ...parent, items: into }, context);
     }
     return;
   }
@@ -41,13 +54,15 @@ function visit(element: Element, parentOpacity: number, into: DisplayItem[], con
   const recorder = context.recorders.get(element);
   if (recorder !== undefined && isVisible) into.push(...canvasOf(element as HTMLCanvasElement, recorder, opacity));
   const isClipped = needsClip(element, style);
-  const inside = isClipped ? [] : into;
+  const hasOwnStack = isClipped || style.zIndex !== 'auto' || style.isolation === 'isolate';
+  const inside: Stack = hasOwnStack ? { items: [], raised: [] } : parent;
   for (const child of childrenInPaintOrder(element)) {
     if (child.nodeType === Node.TEXT_NODE) {
-      if (isVisible) inside.push(...captureHtmlText(child as Text, style, opacity, context.measure));
+      if (isVisible) inside.items.push(...captureHtmlText(child as Text, style, opacity, context.measure));
     } else visit(child as Element, opacity, inside, context);
   }
-  if (isClipped) into.push(clipTo(element.getBoundingClientRect(), inside, context.measure));
+  if (isClipped) into.push(clipTo(element.getBoundingClientRect(), flatten(inside), context.measure));
+  else if (hasOwnStack) into.push(...flatten(inside));
 }
 
 function isGeometry(element: Element): element is SVGGeometryElement {
