@@ -98,6 +98,7 @@ test('three consoles in one of two panes leave each tab and + in view', async ({
   await typeLine(page, 'put k v');
   await advanceBy(page, SECOND);
   for (const client of [2, 3, 4]) await expect(sessionTab(page, client)).toBeInViewport({ ratio: 0.98 });
+  for (const client of [2, 3]) await expect(sessionTab(page, client).getByText('watch')).toBeVisible();
   for (let more = 0; more < 3; more++) {
     await expect(newSessionButton(page)).toBeInViewport({ ratio: 0.98 });
     await newSessionButton(page).click();

@@ -112,7 +112,7 @@ export function SessionTabs(props: SessionTabsProps) {
               >
                 <span className={styles.name} data-short-client={`#${tab.client} `}>
                   <span className={styles.client}>{client}</span>
-                  {member}
+                  <span className={styles.member}>{member}</span>
                   {summary?.side !== undefined && (
                     <span className={styles.side}>{isCrowded ? ` ${summary.side}` : messages.onSide(summary.side)}</span>
                   )}
