@@ -136,6 +136,13 @@ test('the log editor judges the logs of a link as they are edited, keeps them, a
   });
 });
 
+test('a lab’s given logs leave room for Now on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openUnseeded(page, './?lab=commit-old-term-entries');
+  await expect(logCell(page, 5, 2)).toBeInViewport({ ratio: 0.98 });
+  await expect(page.locator('[data-now]')).toBeInViewport({ ratio: 0.9 });
+});
+
 test('given logs keep their tip, their legend and their marks clear in little room', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openUnseeded(page, './?logs=1');
