@@ -5,7 +5,7 @@
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { inPage, openPage } from './helpers.ts';
+import { inPage, openUnseeded, pause, ready } from './helpers.ts';
 
 test('each exhibit opens from the palette and responds', async ({ page }) => {
   const exhibit = page.locator('[data-exhibit]');
@@ -16,7 +16,7 @@ test('each exhibit opens from the palette and responds', async ({ page }) => {
     await page.getByRole('combobox').fill(title);
     await page.getByRole('option').filter({ hasText: title }).filter({ hasText: 'Demonstration' }).click();
   }
-  await openPage(page);
+  await openUnseeded(page);
 
   await open('Lost writes after a crash');
   await expect(exhibit.locator('[data-count="lost"]')).toHaveText(['16', '3', '0']);
@@ -39,6 +39,10 @@ test('each exhibit opens from the palette and responds', async ({ page }) => {
   await expect(exhibit.getByRole('status').first()).toHaveText('OK');
   await click('Run both at once');
   await expect(exhibit.locator('[data-taken="true"] > dt')).toHaveText(['success', 'failure']);
+  await pause(page);
+  await ready(page);
+  await page.reload();
+  await expect(exhibit.locator('[data-taken="true"] > dt'), 'a reload keeps the attempts').toHaveText(['success', 'failure']);
 
   await open('etcd from a Go program');
   await expect(exhibit.getByRole('textbox', { name: 'Go program' })).toHaveValue(/cli\.KeepAliveOnce/);

@@ -6,6 +6,7 @@ import { txnReport } from '../../../view/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useKeptState } from '../../core/keptState.ts';
 import { useHistoryQuery } from '../../core/playhead/useHistoryQuery.ts';
 import { Txn } from '../../regions/panels/inspector/txn/Txn.tsx';
 import shared from './Exhibit.module.css';
@@ -25,11 +26,16 @@ interface Attempt {
   readonly outcome?: CallOutcome;
 }
 
+type Attempts = Partial<Record<ClientName, Attempt>>;
+
 export function Transaction() {
   const { actions } = useApp();
   const texts = useMessages().exhibits.transaction;
-  const [attempts, setAttempts] = useState<Partial<Record<ClientName, Attempt>>>({});
-  const isWaiting = Object.values(attempts).some(({ outcome }) => outcome === undefined);
+  const [answered, setAnswered] = useKeptState<Attempts>('transaction.answered', {});
+  // These are not kept, because their responses would not reach the reloaded page.
+  const [waiting, setWaiting] = useState<Attempts>({});
+  const attempts = { ...answered, ...waiting };
+  const isWaiting = Object.keys(waiting).length > 0;
 
   function send(name: ClientName, request: UnaryRequest): void {
     let call = 0;
@@ -39,10 +45,14 @@ export function Transaction() {
       (run, sent) => {
         call = sent;
         // The bookings that are shown were made before the seat was freed.
-        setAttempts((before) => ({ ...(name === 'admin' ? {} : before), [name]: { call } }));
+        setAnswered(({ [name]: _, ...others }) => (name === 'admin' ? {} : others));
+        setWaiting((before) => ({ ...before, [name]: { call } }));
         run.play();
       },
-      (outcome) => setAttempts((before) => ({ ...before, [name]: { call, outcome } })),
+      (outcome) => {
+        setAnswered((before) => ({ ...before, [name]: { call, outcome } }));
+        setWaiting(({ [name]: _, ...others }) => others);
+      },
     );
   }
 
