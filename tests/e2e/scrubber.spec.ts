@@ -3,14 +3,15 @@
  *
  * @covers src/ui/regions/timeline
  */
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, boxOf, inPage, openPage, SECOND } from './helpers.ts';
-import { timeline } from './navigation.ts';
+import { advanceBy, boxOf, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
+import { openView, timeline } from './navigation.ts';
 import { pointersOf } from './pointers.ts';
 
 test('the scrubber names its markers, and a cancelled drag returns the playhead', async ({ page }) => {
-  await openPage(page);
+  await openUnseeded(page);
   await advanceBy(page, 8 * SECOND);
   await inPage(page, (run) => {
     for (const member of [2, 1]) run.act({ type: 'crash', member });
@@ -56,5 +57,27 @@ test('the scrubber names its markers, and a cancelled drag returns the playhead'
       await expect.poll(playhead).toBe(origin);
     }
     await secondTouch.up();
+  });
+
+  await test.step('a reload keeps the zoom of the scrubber and of the Timeline view', async () => {
+    await openView(page, 'timeline');
+    const sliders = [timeline(page), page.getByRole('slider', { name: ENGLISH.timeline.playhead })];
+    /** The time between two points of a slider. */
+    const distanceOn = async (slider: Locator): Promise<number> => {
+      const { width, height } = await boxOf(slider);
+      await slider.click({ position: { x: 0.5 * width, y: height - 3 } });
+      const later = await playhead();
+      await slider.click({ position: { x: 0.4 * width, y: height - 3 } });
+      await expect.poll(playhead).toBeLessThan(later);
+      return later - (await playhead());
+    };
+    for (const slider of sliders) {
+      await slider.hover();
+      await page.mouse.wheel(0, -2_000);
+    }
+    await ready(page);
+    await page.reload();
+    await ready(page);
+    for (const slider of sliders) expect.soft(await distanceOn(slider)).toBeLessThan(SECOND / 5);
   });
 });

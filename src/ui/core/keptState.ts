@@ -43,3 +43,12 @@ export function useKeptFlag(name: string, scope: unknown): [boolean, () => void]
   useEffect(() => kept.keep(name, () => isSet), [kept, name, isSet]);
   return [isSet, useCallback(() => setFlaggedScope(scope), [scope])];
 }
+
+/** Keeps a field that changes without a render, such as a canvas's zoom, for as long as the component is mounted. */
+export function useKeptField<Owner>(name: string, owner: Owner, field: keyof Owner): void {
+  const kept = keptStateOf(useApp());
+  useEffect(() => {
+    owner[field] = kept.restoredOr(name, owner[field]);
+    return kept.keep(name, () => owner[field]);
+  }, [kept, name, owner, field]);
+}

@@ -10,6 +10,7 @@ import { disclosedTimeline, useDisclosure } from '../../core/disclosureContext.t
 import { formatClock } from '../../core/format/formatTime.ts';
 import { textWidth } from '../../core/format/textWidth.ts';
 import { useArrangement, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { useKeptField } from '../../core/keptState.ts';
 import { useKeyHints } from '../../core/keyboard/singleKeyShortcuts.ts';
 import { prepareCanvas } from '../../core/rendering/prepareCanvas.ts';
 import { useCanvasSize } from '../../core/size/useCanvasSize.ts';
@@ -57,6 +58,7 @@ export const Scrubber = memo(function Scrubber({ hidesAnnotations = false, excer
   const span = useRef<Span>(undefined);
   /** The length of the span that the user has chosen, virtual µs. */
   const zoom = useRef<number>(undefined);
+  useKeptField('scrubber.zoom', zoom, 'current');
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const markerRowOf = useMemo(() => createMarkerRow(tokens), [tokens]);
   const last = useRef<PaintState | undefined>(undefined);

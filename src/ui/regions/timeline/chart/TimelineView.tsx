@@ -6,6 +6,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useDisclosure } from '../../../core/disclosureContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useArrangement, useRun } from '../../../core/hooks.ts';
+import { useKeptField } from '../../../core/keptState.ts';
 import { movePlayhead } from '../../../core/run/movePlayhead.ts';
 import { MemberRolesA11y, useListedEvents } from '../TimelineA11y.tsx';
 import { seekTimeOf } from '../useScrubbing.tsx';
@@ -20,6 +21,7 @@ export function TimelineView() {
   const messages = useMessages();
   const isPhone = useArrangement((shown) => shown.isPhone);
   const hasTabs = useContext(ToolsSlot) !== undefined;
+  useKeptField('timeline.zoom', chartScaleOf(useRun().recording()), 'zoomed');
   if (isPhone)
     return (
       <TimelineChart form="phone">
