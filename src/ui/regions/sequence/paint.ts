@@ -8,6 +8,9 @@ import { drawGlyph } from './messageGlyphs.ts';
 
 export type Fonts = Readonly<Record<FontStyle, string>>;
 
+/** Wide enough to hide a line between two letters or words, px. */
+const HALO_WIDTH = 6;
+
 export function fontsOf(tokens: Tokens, size: number): Fonts {
   const ui = tokens.text('--font-ui');
   return { plain: `500 ${size}px ${ui}`, bold: `600 ${size}px ${ui}`, mono: `400 ${size}px ${tokens.text('--font-mono')}` };
@@ -55,7 +58,7 @@ export function paintDiagram(
     context.globalAlpha = 1;
     context.fillStyle = colour;
     context.strokeStyle = palette.background;
-    context.lineWidth = 3;
+    context.lineWidth = HALO_WIDTH;
     if (hasHalo) context.strokeText(text, x, y);
     context.fillText(text, x, y);
   };

@@ -124,6 +124,8 @@ describe('the sequence diagram', { tags: 'long' }, () => {
     const svg = toSvg(toDisplayList(inputOf({ range: LOSSES, palette: PRINT_PALETTE }), fonts, 'title'), [], 1280);
     for (const text of ['term 2', 'partition', 'put color red']) expect(svg).toContain(`>${text}<`);
     expect(svg).not.toContain('playhead');
+    const halo = /<text[^>]* stroke-width="([\d.]+)"/.exec(svg)?.[1];
+    expect(Number(halo), 'a label’s halo is wider than a space, px').toBeGreaterThan(4);
     expect(svg.match(/#\w{6}/g)?.filter((colour) => !/^#(..)\1\1$/.test(colour))).toEqual([]);
   });
 });
