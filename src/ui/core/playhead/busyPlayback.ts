@@ -9,12 +9,12 @@ export function useIsBusy(): boolean {
   return useFrame(hasBusyClients) && wasPlaying;
 }
 
-/** Like `useFrame`, but the frame at which a busy run pauses waits for that render. */
-export function useFrameOfCells<T>(select: (frame: Frame) => T, equal: (a: T, b: T) => boolean): T {
+/** Like `useFrame`, but the frame at which a busy run pauses waits for the render that ends `isBusy`, from `useIsBusy`. */
+export function useFrameOfCells<T>(select: (frame: Frame) => T, equal: (a: T, b: T) => boolean, isBusy: boolean): T {
   const selected = useFrame(select, equal);
   const isPaused = useRunState((state) => !state.playing);
   const previous = useRef(selected);
-  const shown = useIsBusy() && isPaused ? previous.current : selected;
+  const shown = isBusy && isPaused ? previous.current : selected;
   useEffect(() => {
     previous.current = shown;
   }, [shown]);

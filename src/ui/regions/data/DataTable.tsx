@@ -5,7 +5,7 @@ import { type DataTable as Data, type DataColumn, dataTable, type Frame, keyInQu
 import { useMessages } from '../../core/appContext.tsx';
 import { columnCount } from '../../core/format/textWidth.ts';
 import { useExampleCalls } from '../../core/hooks.ts';
-import { useFrameOfCells } from '../../core/playhead/busyPlayback.ts';
+import { useFrameOfCells, useIsBusy } from '../../core/playhead/busyPlayback.ts';
 import { useAnimatesChanges } from '../../core/playhead/useAnimatesChanges.ts';
 import { DataRow, keyLabels } from './DataRow.tsx';
 import styles from './DataTable.module.css';
@@ -37,7 +37,7 @@ export const DataTable = memo(function DataTable({ isTouch = false }: { readonly
     (frame: Frame) => dataTable(frame, maxRows, keyInQuestion(frame, false, exampleCalls)),
     [maxRows, exampleCalls],
   );
-  const data = useFrameOfCells(select, deepEqual);
+  const data = useFrameOfCells(select, deepEqual, useIsBusy());
   const { columns, rows } = data;
   const shownKeys = keyLabels(rows, isWide ? KEY_CHARS.wide : KEY_CHARS[isTouch ? 'touch' : 'narrow']);
   // The values get the room that neither the keys nor the count of other keys need.

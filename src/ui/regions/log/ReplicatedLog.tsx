@@ -91,6 +91,7 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   const offersProgress = useOffersProgress(showsProgress);
   const isOpen = scroll?.opensFolds === true;
   const mayFold = range === undefined && form !== 'belowStage' && form !== 'bare' && !isZoomed && !showsProgress && !isOpen;
+  const isBusy = useIsBusy();
   const { layout, grid, scale, largeCells, hasBallotWords, end, folded, hidesRelevant, runs } = useLogLayout(body, {
     phone,
     range,
@@ -101,6 +102,7 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
     hasGaps: showsProgress || marks.hasGaps,
     isFreePlay,
     mayFold,
+    isBusy,
     selectedIndex: selected?.index ?? 0,
     stepIndexes: marks.indexes,
     markedLeaderOf,
@@ -126,7 +128,6 @@ export function ReplicatedLog(props: ReplicatedLogProps) {
   // Beside large cells, the label and the numbers would be read as indexes. The commit bars say the same.
   const hasCommitIndexes = drawn.commit === true && (drawn.notes === true || isFreePlay) && largeCells === undefined;
   const isScrubbing = useIsScrubbing();
-  const isBusy = useIsBusy();
   // A user who works with the cells needs each to keep its entry.
   const isStreaming = (isScrubbing && overflows) || (isBusy && active === undefined && tip === undefined);
   // Hidden text is laid out too, and nobody can listen to it at these speeds.

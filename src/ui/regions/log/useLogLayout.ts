@@ -65,6 +65,8 @@ interface LogOptions {
   readonly givenLength: number | undefined;
   readonly isFreePlay: boolean;
   readonly mayFold: boolean;
+  /** See `useIsBusy`. */
+  readonly isBusy: boolean;
   /** The entry at this index is not folded; 0 = none is selected. */
   readonly selectedIndex: number;
   /** The indexes that a step marks. They are unfolded, and kept in view. */
@@ -181,7 +183,7 @@ export function useLogLayout(body: RefObject<HTMLElement | null>, options: LogOp
       namedEntries,
     ],
   );
-  return useFrameOfCells(select, deepEqual);
+  return useFrameOfCells(select, deepEqual, options.isBusy);
 }
 
 function fitsBallotWords({ members }: Frame, layout: LogLayout, width: number): boolean {
