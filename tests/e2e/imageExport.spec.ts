@@ -5,6 +5,7 @@
  * @covers src/ui/app/layouts/desktop
  */
 import { expect, type Page } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { openImageExport, readImageTexts, saveSvg, shownTexts } from './exportedImage.ts';
 import { test } from './fixtures.ts';
 import { headline } from './headline.ts';
@@ -21,7 +22,7 @@ import {
   setInitialSettings,
   typeLine,
 } from './helpers.ts';
-import { actionButton, openSideConsoles, pressShortcut } from './navigation.ts';
+import { actionButton, openSideConsoles, openView, pressShortcut } from './navigation.ts';
 
 /** Opens the export, and lets the fonts arrive once its iframe has everything else. */
 async function exportBeforeFonts(page: Page, fonts: HeldFonts): Promise<void> {
@@ -65,6 +66,15 @@ test('the first demo after its heal', async ({ page }) => {
   expect(await expectTextsOfPage(page, ['statement', 'stage', 'log', 'legend', 'data'])).toEqual(contents);
   await page.getByRole('radio', { name: 'Raft log' }).check();
   expect(await expectTextsOfPage(page, ['data'])).toEqual(contents);
+
+  await test.step('a view’s filters are left out', async () => {
+    await page.keyboard.press('Escape');
+    await openView(page, 'events');
+    await openImageExport(page);
+    const { texts } = await readImageTexts(page, await saveSvg(page));
+    expect(texts).toContain(ENGLISH.workbench.tabs.events);
+    expect(texts.join(' ')).not.toMatch(/Kinds|All members|Copy/);
+  });
 });
 
 test('a step of the repair of Figure 7', async ({ page }) => {

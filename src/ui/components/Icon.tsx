@@ -52,7 +52,7 @@ export function Icon({ name }: { readonly name: IconName }) {
   const solid = name in SOLID;
   const path = { ...LINES, ...SOLID }[name];
   return (
-    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false" data-icon={name}>
       <path
         d={path}
         fill={solid ? 'currentColor' : 'none'}

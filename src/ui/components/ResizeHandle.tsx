@@ -80,6 +80,7 @@ export function ResizeHandle({ region, side }: ResizeHandleProps) {
       tabIndex={0}
       data-side={side}
       data-edge={region}
+      data-control
       data-arrows="own"
       aria-orientation={side === 'left' ? 'vertical' : 'horizontal'}
       aria-label={messages.splitters[region]}

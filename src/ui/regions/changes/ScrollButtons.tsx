@@ -26,12 +26,12 @@ export function ScrollButtons({ head, scroller, hasLater, onScroll }: ScrollButt
   return (
     <>
       {hasEarlier && (
-        <button type="button" className={styles.scroll} title={changes.earlierTitle} onClick={() => onScroll(-1)}>
+        <button type="button" className={styles.scroll} data-control title={changes.earlierTitle} onClick={() => onScroll(-1)}>
           <span aria-hidden="true">↑</span> {changes.earlier}
         </button>
       )}
       {hasLater && (
-        <button type="button" className={styles.scroll} title={changes.laterTitle} onClick={() => onScroll(1)}>
+        <button type="button" className={styles.scroll} data-control title={changes.laterTitle} onClick={() => onScroll(1)}>
           <span aria-hidden="true">↓</span> {changes.later}
         </button>
       )}

@@ -37,7 +37,7 @@ export function EventList() {
 
   return (
     <section className={styles.events} data-region="events" aria-label={texts.title}>
-      <div className={styles.tools}>
+      <div className={styles.tools} data-control>
         <KindFilter />
         <Menu
           name="eventMember"

@@ -78,7 +78,7 @@ export function PhaseRow({ row, className }: PhaseRowProps) {
           </span>
         </button>
       ))}
-      <button type="button" className={styles.back} data-action="leavePhase" data-hidden={atLive} onClick={() => run.backToLive()}>
+      <button type="button" className={styles.back} data-control data-hidden={atLive} onClick={() => run.backToLive()}>
         {chrome.backToLive}
       </button>
     </nav>

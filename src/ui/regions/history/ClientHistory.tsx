@@ -121,7 +121,7 @@ export function ClientHistory() {
         ))}
       </div>
       {operations.length === 0 && <p className={styles.empty}>{shown === undefined ? <QueryPending /> : emptyText}</p>}
-      <div className={`${diagram.tools} ${styles.tools}`}>
+      <div className={`${diagram.tools} ${styles.tools}`} data-control>
         <ZoomButtons controller={controller} showAllLabel={historyMessages.fit} />
         <input
           className={controls.field}

@@ -85,7 +85,7 @@ export function LogScrollbar({ first, last, end, runs, onFollow, onScroll, onRes
         <i className={styles.window} style={{ left: percentOf(first - 1), width: percentOf(columns) }} />
       </div>
       {onFollow !== undefined && (
-        <button type="button" className={styles.latest} onClick={onFollow}>
+        <button type="button" className={styles.latest} data-control onClick={onFollow}>
           {messages.log.latest}
         </button>
       )}

@@ -69,6 +69,7 @@ export function ProgressButton() {
     <button
       type="button"
       className={styles.progress}
+      data-control
       aria-label={log.progress}
       title={log.progress}
       aria-pressed={showsProgress}
@@ -84,7 +85,7 @@ export function ZoomButton({ isZoomed, onChange }: { readonly isZoomed: boolean;
   const { log } = useMessages();
   const label = isZoomed ? log.zoomOut : log.zoomIn;
   return (
-    <button type="button" className={styles.zoom} aria-label={label} title={label} onClick={() => onChange(!isZoomed)}>
+    <button type="button" className={styles.zoom} data-control aria-label={label} title={label} onClick={() => onChange(!isZoomed)}>
       <ZoomIcon direction={isZoomed ? 'out' : 'in'} />
     </button>
   );

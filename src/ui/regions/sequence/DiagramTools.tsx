@@ -27,7 +27,7 @@ export function DiagramHeader({ controller }: { readonly controller: DiagramCont
   const hasDetails = useSequenceView((view) => view.hasDetails);
   return (
     <ViewHeader title={messages.workbench.tabs.sequence} hidesTitle className={styles.header}>
-      <label className={styles.details} data-action="diagramDetails">
+      <label className={styles.details}>
         <input type="checkbox" checked={hasDetails} onChange={({ target }) => controller.setDetails(target.checked)} />
         {messages.sequence.details}
       </label>
@@ -40,7 +40,7 @@ export function DetailTools({ controller }: { readonly controller: DiagramContro
   const texts = useMessages().sequence;
   const follow = useSequenceView((view) => view.follow);
   return (
-    <div className={styles.tools}>
+    <div className={styles.tools} data-control>
       <ZoomButtons controller={controller} showAllLabel={texts.wholeRun} />
       <Menu
         name="sequenceFollow"

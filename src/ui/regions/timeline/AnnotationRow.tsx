@@ -77,7 +77,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   };
 
   return (
-    <nav ref={row} className={styles.row} aria-label={labels.row} data-pins={asPins || undefined}>
+    <nav ref={row} className={styles.row} aria-label={labels.row} data-control data-pins={asPins || undefined}>
       {marks.map((mark, i) => {
         const text = mark.at > until ? labels.later : localize(language, mark.text).slice(0, MAX_TEXT_LENGTH);
         return (

@@ -132,7 +132,7 @@ function Option({ name, label }: { readonly name: 'showsAllRules' | 'showsDepart
   const { pageState } = useApp();
   const isOn = usePageState((page) => page[name]);
   return (
-    <label className={styles.switch} data-action={name}>
+    <label className={styles.switch}>
       <input type="checkbox" checked={isOn} onChange={() => pageState.setState({ [name]: !isOn })} />
       {label}
     </label>

@@ -61,7 +61,7 @@ export function ServerLogPanel() {
       tools={<MemberSelect member={member} />}
       note={answer !== undefined && answer.earlier > 0 && messages.memberLog.earlier(answer.earlier)}
     >
-      <div className={styles.tools} data-inline={isInline || undefined}>
+      <div className={styles.tools} data-control data-inline={isInline || undefined}>
         <Menu
           name="lineLevel"
           label={messages.memberLog.level}

@@ -115,6 +115,7 @@ export function Walls({ walls, onRemove }: { readonly walls: readonly WallView[]
               <m.g
                 className={styles.label}
                 role="button"
+                data-control
                 tabIndex={0}
                 aria-label={messages.removeWall(wall.name)}
                 initial={{ opacity: 0 }}

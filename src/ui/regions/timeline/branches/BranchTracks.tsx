@@ -144,6 +144,7 @@ function Track({ row: { branch, rowsToParent }, isCurrent, name, currentName }: 
         />
       ) : (
         <button
+          data-control
           type="button"
           className={styles.pick}
           aria-current={isCurrent ? 'true' : undefined}
