@@ -180,7 +180,8 @@ test('in a very low list, Now keeps clear of the button that maximizes it', asyn
   await runLine(page, 'put a 1');
   await dragDivider(page, 'console', 0, -300);
   const maximize = await boxOf(maximizeButton(page, 'quorum'));
-  const last = await boxOf(nowRow(page).locator('> :last-child'));
+  await expect(nowRow(page).getByRole('button', { name: 'Earlier' }), 'there is no row to scroll').toBeHidden();
+  const last = await boxOf(nowRow(page).locator('> span').last());
   expect(last.y, 'they are on one line').toBeLessThan(maximize.y + maximize.height);
   expect(last.x + last.width).toBeLessThanOrEqual(maximize.x);
 
