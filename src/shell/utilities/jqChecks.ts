@@ -143,6 +143,102 @@ function isOperator(token: string): boolean {
   return OPERATOR.test(token.trim());
 }
 
+/** The tokens between two separators. */
+interface Expression {
+  readonly tokens: readonly string[];
+  readonly before: string;
+  readonly after: string;
+  readonly mayBePath: boolean;
+  readonly hasBigIntegers: boolean;
+  /** The whole filter, which may define a builtin anew. */
+  readonly filter: string;
+}
+
+/** False for a pattern or a definition's head. */
+function isValue({ before }: Expression): boolean {
+  return !/^(?:as|def|label|\?\/\/)$/.test(before);
+}
+
+/** Whether a name in it is a call, and not a variable, a parameter or an object's key. */
+function mayCall(expression: Expression): boolean {
+  return isValue(expression) && expression.after !== ':';
+}
+
+function isCheckedCall(expression: Expression, name: string): boolean {
+  return ACCEPTED.has(name) && mayCall(expression) && !new RegExp(`def\\s+${name}\\b`).test(expression.filter);
+}
+
+/** A construct that just-bash would get wrong. */
+function unsupportedIn(expression: Expression): string | undefined {
+  const { tokens, after, hasBigIntegers } = expression;
+  const isAssigned = ASSIGNMENT.test(after);
+  // just-bash computes wrong paths for these.
+  if (tokens[0] === 'path' && /[,|]|\[\s*\]/.test(tokens[1] ?? '')) return 'this form of path';
+  if (isAssigned && tokens.includes('?')) return 'assignment to a path with ?';
+  if (isAssigned && /^\(.*\|/s.test(tokens[0] ?? '')) return 'assignment to a pipeline';
+  return hasBigIntegers ? unguardedArithmeticIn(expression) : undefined;
+}
+
+function unguardedArithmeticIn(expression: Expression): string | undefined {
+  const { tokens, before, after } = expression;
+  const isCaught = tokens.some((token, at) => token === '?' && /^\(.*__exact/s.test(tokens[at - 1] ?? ''));
+  if (isCaught && mayCall(expression)) return CAUGHT_ARITHMETIC;
+  const touchesIf = (before === 'end' && OPERATOR.test(tokens[0] ?? '')) || (after === 'if' && OPERATOR.test(tokens.at(-1) ?? ''));
+  if (touchesIf) return 'arithmetic on an if without parentheses, on input with an integer beyond 2^53';
+  return /^[-+*/%]=$/.test(after) ? `${after} on input with an integer beyond 2^53` : undefined;
+}
+
+/** Rewrites a builtin that converts between integers and text, so that no stand-in shows. Undefined for any other token. */
+function keepDigits(expression: Expression, token: string, previous: string): string | undefined {
+  if (token === '@tsv') return '(__expect("@tsv"; "array") | @tsv | __digits)';
+  if (TO_TEXT.test(token)) return `(${token} | __digits)`;
+  if (token === 'tonumber') return '(__parsed | tonumber)';
+  if (token === 'fromjson') return '(__expect("fromjson"; "string") | __parsed | fromjson)';
+  if (token === 'add') return '(__expect("add"; "array object") | [.[] | __exact] | add)';
+  const endsJoin = previous === 'join' && token.startsWith('(') && isCheckedCall(expression, previous);
+  return endsJoin ? `${token} | __digits)` : undefined;
+}
+
+function checkToken(expression: Expression, at: number): string {
+  const { tokens, hasBigIntegers } = expression;
+  const [previous = '', token = '', next = ''] = [tokens[at - 1], tokens[at], tokens[at + 1]];
+  // A format before a string applies to that string's interpolations.
+  const takesInput = !next.startsWith('"');
+  if (/^@(?:base64|uri|html)$/.test(token) && takesInput) return `(${hasBigIntegers ? '__text | ' : ''}tostring | ${token})`;
+  const exact = hasBigIntegers && takesInput && mayCall(expression) ? keepDigits(expression, token, previous) : undefined;
+  if (exact !== undefined) return exact;
+  if (token === 'del' && next.startsWith('(')) return '';
+  if (token.startsWith('(') && previous === 'del') return expandDelete(token.slice(1, -1).trim());
+  if (token.startsWith('(') && isCheckedCall(expression, previous)) return `${token})`;
+  if (!takesInput || !isCheckedCall(expression, token)) return token;
+  // The arguments, if any, close the parenthesis.
+  return `(__expect("${token}"; "${ACCEPTED.get(token)}") | ${token}${next.startsWith('(') ? '' : ')'}`;
+}
+
+/** Whether it is a whole computation, whose result is null only after an error. */
+function isComputation(expression: Expression): boolean {
+  const { tokens, before, after } = expression;
+  const operators = tokens.filter((token) => OPERATOR.test(token));
+  // Only `null + null` is null without being an error.
+  const computes = operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
+  const hasOpenEdge = [tokens[0], tokens.at(-1)].some((edge) => operators.includes(edge ?? ''));
+  return computes && isValue(expression) && !/^(?:try|catch|end)$/.test(before) && !hasOpenEdge && after !== 'as';
+}
+
+function checkExpression(expression: Expression): string {
+  const { tokens, before, after, mayBePath, hasBigIntegers } = expression;
+  const checked = tokens.map((_, at) => checkToken(expression, at));
+  const spaced = checked.map((token, at) =>
+    /^[[?]/.test(token) || (token.startsWith('.') && at > 0) || tokens[at - 1] === '.' ? token : ` ${token}`,
+  );
+  const indexed = mayBePath ? spaced : checkEachIndexing(spaced, isValue(expression) && before !== 'end');
+  const guarded = hasBigIntegers ? guardOperands(indexed) : indexed;
+  const text = guarded.join('');
+  // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
+  if (ASSIGNMENT.test(after) && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
+  return isComputation(expression) ? ` ((${commuteProducts(guarded)}) | __computed)` : text;
+}
+
 interface CheckedFilter {
   readonly filter: string;
   /** The variables that the filter uses, if it binds none itself. */
@@ -203,55 +299,11 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
     return done + checkOperand(tokens, separator, '', closer === '');
   };
 
-  /** @param tokens between two separators */
   const checkOperand = (tokens: readonly string[], before: string, after: string, isTopLevel: boolean): string => {
-    const isAssigned = ASSIGNMENT.test(after);
-    const mayBePath = usesPaths && (isAssigned || !isTopLevel);
-    if (hasBigIntegers && /^[-+*/%]=$/.test(after)) unsupported = `${after} on input with an integer beyond 2^53`;
-    // just-bash computes wrong paths for these.
-    if (isAssigned && /^\(.*\|/s.test(tokens[0] ?? '')) unsupported = 'assignment to a pipeline';
-    const touchesIf =
-      (before === 'end' && OPERATOR.test(tokens[0] ?? '')) || (after === 'if' && OPERATOR.test(tokens.at(-1) ?? ''));
-    if (hasBigIntegers && touchesIf) unsupported = 'arithmetic on an if without parentheses, on input with an integer beyond 2^53';
-    if (isAssigned && tokens.includes('?')) unsupported = 'assignment to a path with ?';
-    if (tokens[0] === 'path' && /[,|]|\[\s*\]/.test(tokens[1] ?? '')) unsupported = 'this form of path';
-    const isPlain = !/^(?:as|def|label|\?\/\/)$/.test(before);
-    const isCall = (name: string) =>
-      ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
-    const checked = tokens.map((token, index) => {
-      const previous = tokens[index - 1] ?? '';
-      const next = tokens[index + 1] ?? '';
-      if (/^@(?:base64|uri|html)$/.test(token) && !next.startsWith('"'))
-        return `(${hasBigIntegers ? '__text | ' : ''}tostring | ${token})`;
-      if (hasBigIntegers && isPlain && after !== ':' && !next.startsWith('"')) {
-        if (TO_TEXT.test(token)) return `(${token === '@tsv' ? '__expect("@tsv"; "array") | ' : ''}${token} | __digits)`;
-        if (token === 'tonumber' || token === 'fromjson')
-          return `(${token === 'fromjson' ? '__expect("fromjson"; "string") | ' : ''}__parsed | ${token})`;
-        if (token === 'add') return '(__expect("add"; "array object") | [.[] | __exact] | add)';
-        if (previous === 'join' && token.startsWith('(') && isCall(previous)) return `${token} | __digits)`;
-        if (token === '?' && /^\(.*__exact/s.test(previous)) unsupported = CAUGHT_ARITHMETIC;
-      }
-      if (token === 'del' && next.startsWith('(')) return '';
-      if (previous === 'del' && token.startsWith('(')) return expandDelete(token.slice(1, -1).trim());
-      const check = (name: string) => `(__expect("${name}"; "${ACCEPTED.get(name)}") | ${name}`;
-      if (token.startsWith('(') && isCall(previous)) return `${token})`;
-      return isCall(token) && !next.startsWith('"') ? check(token) + (next.startsWith('(') ? '' : ')') : token;
-    });
-    const spaced = checked.map((token, index) =>
-      /^[[?]/.test(token) || (token.startsWith('.') && index > 0) || tokens[index - 1] === '.' ? token : ` ${token}`,
-    );
-    const indexed = mayBePath ? spaced : checkEachIndexing(spaced, isPlain && before !== 'end');
-    const guarded = hasBigIntegers ? guardOperands(indexed) : indexed;
-    const text = guarded.join('');
-    // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
-    if (isAssigned && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
-    const operators = tokens.filter((token) => OPERATOR.test(token));
-    // Only `null + null` is null without being an error.
-    const computes =
-      operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
-    const isWhole =
-      isPlain && !/^(?:try|catch|end)$/.test(before) && ![tokens[0], tokens.at(-1)].some((edge) => operators.includes(edge ?? ''));
-    return computes && isWhole && after !== 'as' ? ` ((${commuteProducts(guarded)}) | __computed)` : text;
+    const mayBePath = usesPaths && (ASSIGNMENT.test(after) || !isTopLevel);
+    const expression = { tokens, before, after, mayBePath, hasBigIntegers, filter };
+    unsupported = unsupportedIn(expression) ?? unsupported;
+    return checkExpression(expression);
   };
 
   const rewritten = readUntil('');
