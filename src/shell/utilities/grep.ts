@@ -39,46 +39,74 @@ export async function runGrep(name: string, args: readonly string[], run: RunOri
   if (invalid !== undefined) return failed(`${name}: ${invalid[1]}: invalid argument of -${invalid[0]}`, 2);
   if (valuesOf('m').at(-1) === '0') return exitWith(1);
   if (files.length === 0 && has('rlL')) files.push(has('r') ? '.' : '-');
-  const translated = patterns.flatMap((each) => each.split('\n').map((pattern) => translate(pattern, syntax)));
-  const either = translated.join('|');
-  const source = has('x') ? `^(?:${either})$` : has('w') ? `(?<!\\w)(?:${either})(?!\\w)` : either;
-  const regexFlags = has('i') || (syntax === 'perl' && patterns[0]?.startsWith('(?i)') === true) ? 'is' : 's';
-  const hasLookaround = syntax === 'perl' && /\(\?<?[=!]/.test(either);
-  const handledHere = hasLookaround ? /^(?:[efoGPiwx]|line-buffered)$/ : /^(?:[efoG]|line-buffered)$/;
-  const flags = options.flatMap(([option, value]) => {
-    if (handledHere.test(option)) return [];
-    return option.length > 1 ? [`--${option}=${value}`] : /[mABC]/.test(option) ? [`-${option}`, value] : [`-${option}`];
-  });
+  const search = searchOf(syntax, patterns, has);
+  const flags = passedFlags(options, search.hasLookaround);
   const readAll = () => run([has('r') ? '-hr' : '-h', '-e', '', '--', ...files]);
-  const selecting = hasLookaround ? await selectLines(source, regexFlags, readAll) : patternArguments(syntax, patterns, translated);
+  const selecting = search.hasLookaround ? await selectLines(search, readAll) : patternArguments(syntax, patterns);
   if (selecting === undefined) return failed(`${name}: invalid regular expression: ${patterns.join('\n')}`, 2);
   const withoutPatterns = has('f') ? ['-f', '/dev/null'] : [];
   const rest = [...(patterns.length > 0 ? selecting : withoutPatterns), '--', ...files];
   if (!has('o') || has('clLq')) return await run([...flags, ...rest]);
   if (has('ABC')) return unsupported(name, '-o with context lines');
-
   const result = await run([...flags, '-n', ...rest]);
-  const prefix = (files.length > 1 || has('r')) && !has('h') ? /^(.*?:)(\d+:)(.*)$/s : /^()(\d+:)(.*)$/s;
-  const lines = (has('v') ? [] : result.stdout.split('\n').slice(0, -1)).flatMap((selected) => {
-    const [, file = '', number = '', line = ''] = prefix.exec(selected) ?? [];
-    const matches = matchesIn(line, source, regexFlags, syntax !== 'perl' && source.includes('|'));
-    return matches.map((match) => `${file}${has('n') ? number : ''}${match}\n`);
+  return { ...result, stdout: has('v') ? '' : onlyMatches(result.stdout, search, files.length, has) };
+}
+
+/** Whether any of these one-letter options was given. */
+type HasOption = (letters: string) => boolean;
+
+/** All patterns as one regular expression of JavaScript. */
+interface Search {
+  readonly source: string;
+  readonly flags: string;
+  readonly hasLookaround: boolean;
+  /** POSIX takes the longest alternative where JavaScript takes the first. */
+  readonly isLongest: boolean;
+}
+
+function searchOf(syntax: Syntax, patterns: readonly string[], has: HasOption): Search {
+  const isPerl = syntax === 'perl';
+  const either = translateAll(syntax, patterns).join('|');
+  const source = has('x') ? `^(?:${either})$` : has('w') ? `(?<!\\w)(?:${either})(?!\\w)` : either;
+  const ignoresCase = has('i') || (isPerl && patterns[0]?.startsWith('(?i)') === true);
+  return {
+    source,
+    flags: ignoresCase ? 'is' : 's',
+    hasLookaround: isPerl && /\(\?<?[=!]/.test(either),
+    isLongest: !isPerl && source.includes('|'),
+  };
+}
+
+/** The options that are left to just-bash. */
+function passedFlags(options: readonly (readonly [string, string])[], hasLookaround: boolean): readonly string[] {
+  const handledHere = hasLookaround ? /^(?:[efoGPiwx]|line-buffered)$/ : /^(?:[efoG]|line-buffered)$/;
+  return options.flatMap(([option, value]) => {
+    if (handledHere.test(option)) return [];
+    if (option.length > 1) return [`--${option}=${value}`];
+    return /[mABC]/.test(option) ? [`-${option}`, value] : [`-${option}`];
   });
-  return { ...result, stdout: lines.join('') };
+}
+
+/** The output of `-o`. @param numbered the selected lines, as `-n` prints them */
+function onlyMatches(numbered: string, search: Search, fileCount: number, has: HasOption): string {
+  const prefix = (fileCount > 1 || has('r')) && !has('h') ? /^(.*?:)(\d+:)(.*)$/s : /^()(\d+:)(.*)$/s;
+  const selected = numbered.split('\n').slice(0, -1);
+  const lines = selected.flatMap((each) => {
+    const [, file = '', number = '', line = ''] = prefix.exec(each) ?? [];
+    return matchesIn(line, search).map((match) => `${file}${has('n') ? number : ''}${match}\n`);
+  });
+  return lines.join('');
 }
 
 /** just-bash misreads `\?` and `\<`, so it gets POSIX patterns in translation, without the lookarounds that its engine lacks. */
-function patternArguments(syntax: Syntax, patterns: readonly string[], translated: readonly string[]): readonly string[] {
-  const isPosix = syntax === 'basic' || syntax === 'extended';
-  return isPosix ? ['-E', '-e', translated.join('\n').replace(/\(\?<?=\\w\)/g, '')] : ['-e', patterns.join('\n')];
+function patternArguments(syntax: Syntax, patterns: readonly string[]): readonly string[] {
+  if (syntax === 'fixed' || syntax === 'perl') return ['-e', patterns.join('\n')];
+  const translated = translateAll(syntax, patterns).join('\n');
+  return ['-E', '-e', translated.replace(/\(\?<?=\\w\)/g, '')];
 }
 
 /** The arguments that select the matching lines by their whole text. Undefined if the pattern is invalid. */
-async function selectLines(
-  source: string,
-  flags: string,
-  readAll: () => Promise<ExecResult>,
-): Promise<readonly string[] | undefined> {
+async function selectLines({ source, flags }: Search, readAll: () => Promise<ExecResult>): Promise<readonly string[] | undefined> {
   const lines = new Set((await readAll()).stdout.split('\n'));
   try {
     const pattern = compile(source, flags);
@@ -91,17 +119,14 @@ async function selectLines(
 
 type Syntax = 'fixed' | 'basic' | 'extended' | 'perl';
 
-function syntaxOf(name: string, hasOption: (letter: string) => boolean): Syntax {
+function syntaxOf(name: string, hasOption: HasOption): Syntax {
   if (name === 'fgrep' || hasOption('F')) return 'fixed';
   if (hasOption('P')) return 'perl';
   return name === 'egrep' || hasOption('E') ? 'extended' : 'basic';
 }
 
-/**
- * The non-empty matches.
- * @param isLongest POSIX takes the longest alternative where JavaScript takes the first
- */
-function matchesIn(line: string, source: string, flags: string, isLongest: boolean): string[] {
+/** The non-empty matches. */
+function matchesIn(line: string, { source, flags, isLongest }: Search): string[] {
   const matches: string[] = [];
   const search = compile(source, `${flags}g`);
   for (let found = search.exec(line); found !== null; found = search.exec(line)) {
@@ -143,6 +168,11 @@ const CLASSES: Readonly<Record<string, string>> = {
   upper: 'A-Z',
   xdigit: '0-9a-fA-F',
 };
+
+/** Each line of a pattern is a pattern of its own. */
+function translateAll(syntax: Syntax, patterns: readonly string[]): readonly string[] {
+  return patterns.flatMap((each) => each.split('\n')).map((pattern) => translate(pattern, syntax));
+}
 
 /** A grep pattern in JavaScript's syntax. */
 function translate(pattern: string, syntax: Syntax): string {
