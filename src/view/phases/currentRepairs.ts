@@ -34,9 +34,13 @@ function currentRepairOf(frame: Frame, member: MemberFrame): CurrentRepair | und
 }
 
 export function repairStatusOf(frame: Frame, repair: RepairOperation): CurrentRepair['status'] {
-  if (repair.phase === 'caughtUp') return 'done';
   const leader = frame.members[repair.leader - 1];
   const follower = frame.members[repair.member - 1];
+  if (repair.phase === 'caughtUp') {
+    // With an unsafe switch, matchIndex can cover entries that the follower does not have.
+    const differs = frame.unsafe.length > 0 && leader && follower && matchingIndex(frame, follower, leader) < repair.lastIndex;
+    return differs ? 'failed' : 'done';
+  }
   if (leader?.role !== 'leader' || leader.term !== repair.term) return 'failed';
   if (follower === undefined || follower.since > repair.begunAt || follower.term > repair.term) return 'failed';
   return replicates(modelOf(frame), leader, follower) === 'no' ? 'stuck' : 'moving';

@@ -1,5 +1,6 @@
 /** The row of phases and the marks of a log's repair, after a heal, a start and an election. */
 import { expect, test } from 'vitest';
+import { loadLabRun } from '../../../src/lessons/index.ts';
 import {
   type Action,
   actInline,
@@ -113,4 +114,17 @@ test('a repair whose responses are dropped is stuck, and has no marks', () => {
   play(300, isolate(3), putAt(1, 1, 'a', '1'));
   const rows = play(500, { type: 'drop', message: 'MsgAppResp', links: [[3, 1]] }, HEAL);
   expect(rows.at(-1)).toBe('n3 stuck [check] backUp append caughtUp');
+});
+
+test('a follower that keeps a conflicting entry has not caught up, whatever the leader believes', { tags: 'long' }, async () => {
+  const { scenario, journal, end } = (await loadLabRun('last-term-only')).run;
+  const run = createInlineRun(scenario);
+  const advance = observe(run);
+  for (const { at, action } of journal) {
+    advance(at);
+    actInline(run, action);
+  }
+  const rows = new Set<string>();
+  while (run.kernel.now < end + SECOND / 10) rows.add(describeRepair(advance(run.kernel.now + 2_000).frame));
+  expect([...rows].filter((row) => row.startsWith('n2'))).toEqual([expect.stringMatching(/^n2 moving \[check\]/)]);
 });
