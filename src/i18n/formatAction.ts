@@ -20,6 +20,7 @@ export function formatAction(
     label,
     pending: texts.pending?.(subject) ?? label[0] ?? '',
     done,
+    answer: texts.answer?.(subject) ?? done,
     active: texts.active?.(subject) ?? done,
     branch: texts.branch?.(subject) ?? done,
     branchWithout: texts.branchWithout(subject),

@@ -100,9 +100,13 @@ it.each([
   expect(said).toEqual([`Holding every MsgApp ${english}`, `开始拦截${chinese} MsgApp`]);
 });
 
-it('a rule that duplicates says why it spares forwarded writes', () => {
+it('only the console says why a rule that duplicates spares forwarded writes', () => {
   const description = describeFault({ type: 'duplicate', percent: 10, links: linksIn('all') ?? [] });
   expect([ENGLISH, zh].map((messages) => formatAction(messages, description).done)).toEqual([
+    'Duplicating 10% of messages on all links, except forwarded writes',
+    expect.stringMatching(/（转发的写请求除外）$/),
+  ]);
+  expect([ENGLISH, zh].map((messages) => formatAction(messages, description).answer)).toEqual([
     'Duplicating 10% of messages on all links, except forwarded writes, which etcd would apply twice',
     expect.stringContaining('（转发的写请求除外，否则 etcd 会执行两次）'),
   ]);

@@ -150,7 +150,7 @@ export class Terminal {
     const { rules } = kernel.messageFaults;
     for (const fault of faults) actInline(this.#run, fault);
     const count = kernel.journal.length;
-    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault, rules)).done}\n`);
+    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault, rules)).answer}\n`);
     return { output: output + done.join(''), exit, isPending: () => faults.length > 0 && kernel.done < count };
   }
 

@@ -32,6 +32,8 @@ export interface ActionTexts {
   pending?(subject: ActionSubject): string;
   /** The toast. */
   done(subject: ActionSubject): string;
+  /** The console's answer, which has room for a reason. Default: the toast. */
+  answer?(subject: ActionSubject): string;
   /** In the list of active faults. Default: the toast. */
   active?(subject: ActionSubject): string;
   /** The name of a branch that has the action. Default: the toast. */

@@ -42,6 +42,12 @@ function describeRelease(subject: ActionSubject): string {
   return phrases.length === 0 ? 'Found no drop or hold fault to end' : `Stopped ${list(phrases)} ${describeLinks(subject)}`;
 }
 
+const duplicate: ActionTexts = random(
+  'duplicate',
+  'duplication',
+  (share, links) => `Duplicating ${share} of messages ${links}, except forwarded writes`,
+);
+
 export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = {
   dropMessage: single('drop', 'Dropped'),
   delayMessage: single('delay', 'Delayed'),
@@ -67,10 +73,9 @@ export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = 
     branchWithout: ({ text }) => `${text || 'messages'} not released`,
   },
   loss: random('loss', 'message loss', (share, links) => `Losing ${share} of the messages ${links}`),
-  duplicate: random(
-    'duplicate',
-    'duplication',
-    (share, links) => `Duplicating ${share} of messages ${links}, except forwarded writes, which etcd would apply twice`,
-  ),
+  duplicate: {
+    ...duplicate,
+    answer: (subject) => `${duplicate.done(subject)}${subject.text === '' ? '' : ', which etcd would apply twice'}`,
+  },
   reorder: random('reorder', 'reordering', (delay, links) => `Reordering messages by up to ${delay} ${links}`),
 };

@@ -100,6 +100,9 @@ export const messageActions: typeof english = {
     branchWithout: ({ text }) => (text === '' ? '未放行消息' : `未放行 ${text}`),
   },
   loss: random('丢包', '随机丢失', byChance('丢失')),
-  duplicate: random('重复', '被重复投递', byChance('被重复投递（转发的写请求除外，否则 etcd 会执行两次）')),
+  duplicate: {
+    ...random('重复', '被重复投递', byChance('被重复投递（转发的写请求除外）')),
+    answer: random('重复', '被重复投递', byChance('被重复投递（转发的写请求除外，否则 etcd 会执行两次）')).done,
+  },
   reorder: random('乱序', '乱序', (delay) => `会乱序到达（最多延迟 ${delay}）`),
 };

@@ -73,7 +73,7 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
         return `${messages.console.alreadyRunning(memberName(fault.member))}\n`;
       const described = describeFault(fault, frame.faults.rules);
       const description = withNamedLinks(described, 'links' in fault ? fault.links : [], presentOrdinals(frame));
-      return `${formatAction(messages, description).done}\n`;
+      return `${formatAction(messages, description).answer}\n`;
     });
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => !isHeld && type !== 'pauseClient');
