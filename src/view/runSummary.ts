@@ -46,6 +46,8 @@ export interface StateSpan extends Interval, StopKind {
 
 export interface LinkSpan extends Interval {
   readonly condition: Exclude<LinkCondition, { readonly type: 'whole' }>;
+  /** The cut may have begun before the span, or may last beyond it. */
+  readonly isPartial?: boolean;
 }
 
 export interface LaneSummary {
@@ -105,7 +107,7 @@ export function summarizeRun(timeline: Timeline, frame: Frame, options: SummaryO
     outages: spansOf(periods, end, ({ hasLeader }) => hasLeader)
       .filter(({ value }) => !value)
       .map(({ from, to }) => ({ from, to, isStartup: from === 0 && to <= firstFaultAt, splitTerm: splitTerms.get(to) })),
-    lanes,
+    lanes: lanes.map((lane) => ({ ...lane, links: lane.links.map((span) => withPartial(span, lane, lanes)) })),
     otherActions: actions.filter(({ kind }) => !SHOWN_ELSEWHERE.has(kind)),
   };
 }
@@ -122,6 +124,15 @@ function splitTermsOf(lanes: readonly LaneSummary[]): ReadonlyMap<number, number
     }
   const isSplit = (term: number) => !electedAt.has(term) && (candidates.get(term)?.size ?? 0) > 1;
   return new Map([...electedAt].flatMap(([term, time]) => (isSplit(term - 1) ? [[time, term - 1]] : [])));
+}
+
+/** A span ends at any change of its member's links. A link to a member that is cut off shows only in that member's lane. */
+function withPartial(span: LinkSpan, own: LaneSummary, lanes: readonly LaneSummary[]): LinkSpan {
+  const { condition } = span;
+  if (condition.type === 'cutOff') return span;
+  const ends = 'peer' in condition ? [own, lanes[condition.peer - 1]] : lanes;
+  const continues = ({ from, to }: LinkSpan): boolean => (from < span.from && to >= span.from) || (from <= span.to && to > span.to);
+  return ends.some((lane) => lane?.links.some(continues)) ? { ...span, isPartial: true } : span;
 }
 
 interface ValueSpan<Value> {

@@ -9,6 +9,7 @@ import { type ChartScale, updateSpan, zoomBy } from '../../../../src/ui/regions/
 import { disclosedSummary } from '../../../../src/ui/regions/timeline/chart/disclosedSummary.ts';
 import type { ChartBox } from '../../../../src/ui/regions/timeline/chart/figure.ts';
 import { layoutChart } from '../../../../src/ui/regions/timeline/chart/layoutChart.ts';
+import { linkForms } from '../../../../src/ui/regions/timeline/chart/wording.ts';
 import { visibleMarkers } from '../../../../src/ui/regions/timeline/markers.ts';
 import type { RunSummary } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
@@ -150,6 +151,19 @@ test('one cut link among three members is named', async () => {
   const run = await typedRun([['fault cut 1-2', 3]], {}, 3);
   expect(textsOf(run)).toEqual(expect.arrayContaining(['link to n2 cut, 3 s so far', 'link to n1 cut, 3 s so far']));
 });
+
+test.each(['cut 1-3', 'isolate 2'])(
+  'a cut that outlasts `%s` is not given the duration until then',
+  { tags: 'long' },
+  async (fault) => {
+    const run = await typedRun([
+      ['fault cut 1-2', 3],
+      [`fault ${fault}`, 3],
+    ]);
+    const { lanes, end } = summaryOf(run);
+    expect(lanes[0]?.links.map((span) => linkForms(ENGLISH.timeline, span, end)[0])[0]).toBe('link to n2 cut');
+  },
+);
 
 test('a dense chart counts every request, and says what it has merged', () => {
   const summary = repeated(summarizeChaos(), 20);

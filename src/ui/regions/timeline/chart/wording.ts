@@ -32,7 +32,7 @@ export function stateForms(texts: Texts, span: StateSpan, end: number, firstTerm
 export function linkForms(texts: Texts, span: LinkSpan, end: number): readonly string[] {
   const { condition } = span;
   const name = 'peer' in condition ? texts.links[condition.type](memberName(condition.peer)) : texts.links[condition.type];
-  const forms = [texts.detailed(name, durationOf(texts, [span], end)), name];
+  const forms = span.isPartial ? [name] : [texts.detailed(name, durationOf(texts, [span], end)), name];
   return condition.type === 'cutOff' ? forms : [...forms, texts.links.short];
 }
 
