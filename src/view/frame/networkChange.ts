@@ -22,6 +22,7 @@ export function networkChange(before: readonly boolean[], after: readonly boolea
   }
   if (shape.type === 'groups' && cut.length > 0 && !(old.type === 'groups' && deepEqual(old.groups, shape.groups)))
     return { type: 'partitioned', groups: shape.groups };
+  if (countLinks(healed) > 1 && cutLinksAmong(after, members).length === 0) return { type: 'links', cut, healed: 'all' };
   return { type: 'links', cut, healed: existingLinks(healed, members) };
 }
 

@@ -28,7 +28,7 @@ export type NetworkChange =
   | { readonly type: 'moved'; readonly member: number; readonly to: readonly number[] }
   /** Cuts have formed these groups. */
   | { readonly type: 'partitioned'; readonly groups: Groups }
-  /** Anything else. Both lists are empty if the actions had no effect, or cancelled each other. */
+  /** Anything else. Both lists are empty if the actions had no effect, or cancelled each other. After `all`, no link is cut. */
   | { readonly type: 'links'; readonly cut: Links; readonly healed: Links | 'all' };
 
 export interface NetworkEffect {

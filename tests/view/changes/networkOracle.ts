@@ -44,7 +44,8 @@ export function isNetworkEffect({ change, shape }: NetworkEffect, instant: Insta
     const isCut = instant.after.isCut(from, to);
     if (change.type === 'partitioned') return isCut || !areApart(change.groups, from, to);
     if (change.type === 'links') {
-      const isHealed = change.healed === 'all' || hasLink(change.healed, from, to);
+      if (change.healed === 'all') return !isCut && change.cut.length === 0;
+      const isHealed = hasLink(change.healed, from, to);
       return hasLink(change.cut, from, to) === (isCut && !wasCut) && isHealed === (wasCut && !isCut);
     }
     return (

@@ -89,7 +89,7 @@ it('follows two writes in a minority until they are discarded', () => {
     Partition: n1, n2 cut off from the others
     n1 appended it at index 2; only n1 and n2 stored it.
     n3 won term 2 without it, and committed its own entry 2.
-    Healed the links of n1 and n2 to n3, n4 and n5
+    Healed all links
     n1 and n2 deleted entry 2 to match n3’s log."
   `);
   expect(screen(cluster, undefined, 'zh')).toMatchInlineSnapshot(`
@@ -98,7 +98,7 @@ it('follows two writes in a minority until they are discarded', () => {
     n1、n2 与其他节点之间出现网络分区
     n1 已把这个条目追加到日志（索引 2），但只有 n1、n2 完成落盘。
     n3 没有这个条目，却在任期 2 当选，并提交了自己的条目 2。
-    已修复 n1、n2 与 n3、n4、n5 之间的链路
+    已修复所有链路
     为了与 n3 的日志保持一致，n1、n2 删除了条目 2。"
   `);
 });

@@ -216,7 +216,7 @@ test('a heal says who is back, and that the leader and the term are the same', a
   await enter('fault heal', 12);
   expect(largeLine()).toMatchObject({ type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false });
   expect(latest()).toMatchObject([
-    { type: 'action', network: { change: { healed: Array(8).fill(expect.arrayContaining([2])) } } },
+    { type: 'action', network: { change: { healed: 'all' } } },
     { type: 'follows', members: ['n2'], leader: 'n3', arrival: 'back', isLearner: false },
   ]);
   expect(now()).toMatchObject({
