@@ -108,7 +108,7 @@ test.each<[Fault, string, string, string]>([
   [{ type: 'crash', member: 2 }, 'crash n2', 'n2 crashed', 'n2 crashed'],
   [{ type: 'electionTimeout', members: [1, 2] }, 'timeouts', '2 members timed out together', 'n1, n2 timed out'],
   [{ type: 'cut', cause: 'hand', links: BOTH_WAYS }, 'cut n1–n2', 'Cut the link between n1 and n2', 'n1–n2 cut'],
-  [{ type: 'cut', cause: 'hand', links: [[2, 1]] }, 'cut n1–n2', 'Cut n2 → n1', 'n1–n2 cut'],
+  [{ type: 'cut', cause: 'hand', links: [[2, 1]] }, 'cut n2 → n1', 'Cut n2 → n1', 'n1–n2 cut'],
   [{ type: 'cut', cause: 'isolate:2', links: BOTH_WAYS }, 'isolate n2', 'n2 isolated', 'n2 isolated'],
   [WALL, 'partition', 'Network partitioned', 'partitioned'],
   [{ type: 'heal', cause: 'wall:4', links: [...BOTH_WAYS, [1, 3]] }, 'heal partition', 'Partition healed', 'healed'],

@@ -119,7 +119,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   cut: {
     active: (subject) =>
       subject.link === '' ? `Cut ${linksOf(subject)}` : `${capitalized(linksInWords(subject.linkGroups))} is cut`,
-    label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
+    label: ({ link, path, variant }) => (link === '' ? ['cut'] : [`cut ${variant === 'oneWay' ? path : link}`, 'cut']),
     done: (subject) => `Cut ${linksOf(subject)}`,
     branch: ({ link }) => `${link || 'links'} cut`,
     branchWithout: ({ link }) => `${link || 'links'} not cut`,

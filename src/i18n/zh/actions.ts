@@ -151,7 +151,7 @@ export const actions: typeof english = {
   },
   cut: {
     active: stateCuts,
-    label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
+    label: ({ link, path, variant }) => (link === '' ? ['切断'] : [`切断 ${variant === 'oneWay' ? path : link}`, '切断']),
     pending: () => '切断链路',
     done: (subject) => spaced`已切断${linksOf(subject)}`,
     branch: ({ link }) => (link === '' ? '切断链路' : `切断 ${link}`),
