@@ -50,7 +50,7 @@ function timeout(use: RuleUseOf<'followerTimeout' | 'candidateTimeout'>, w: Step
   const election = ruleUseIn(w.decision, 'startElection');
   const next = election ? `${verb(all, 'runs')} for term ${election.term}` : `${verb(all, 'starts')} a ${preVote(w)}`;
   const large = `${does(all, 'times')} out${use.rule === 'candidateTimeout' ? ' again' : ''} and ${next}.`;
-  if (use.isForced) return [large, `The user has triggered the timeout of ${same.names}.`];
+  if (use.isForced) return [large, `The timeout of ${same.names} was triggered on purpose.`];
   if (use.rule === 'candidateTimeout') return [large, `${has(same)} not won within ${duration(use.timeout)}.`];
   if (use.leader === 0) return [large, `${does(same, 'knows')} no leader, and the timer of ${duration(use.timeout)} has run out.`];
   return [large, `${has(same)} not heard from leader ${name(use.leader)} for ${duration(use.silence)}.`];

@@ -41,7 +41,7 @@ function timeout(use: RuleUseOf<'followerTimeout' | 'candidateTimeout'>, w: Step
   const next = election ? `竞选任期 ${election.term}` : spaced`发起${preVote(w)}`;
   const large = spaced`${w.all.names}${use.rule === 'candidateTimeout' ? '再次' : ''}超时，${next}。`;
   const who = w.same.names;
-  if (use.isForced) return [large, `用户触发了 ${who} 的超时。`];
+  if (use.isForced) return [large, `${who} 的超时是人为触发的。`];
   if (use.rule === 'candidateTimeout') return [large, `${who} 在 ${duration(use.timeout)} 内没有胜出。`];
   if (use.leader === 0) return [large, `${who} 不知道谁是 Leader，${duration(use.timeout)} 的计时器已到期。`];
   return [large, `${who} 已有 ${duration(use.silence)} 没收到 Leader ${name(use.leader)} 的消息。`];

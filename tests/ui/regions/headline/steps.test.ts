@@ -236,7 +236,7 @@ describe('the steps of', () => {
     expect(steps.length).toBeLessThanOrEqual(12);
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
-        "n3 times out and runs for term 4. | The user has triggered the timeout of n3.",
+        "n3 times out and runs for term 4. | The timeout of n3 was triggered on purpose.",
         "n1 and n2 vote for n3, whose log is new enough. | The last terms decide: n3 has 3, and n1 has 2.",
         "n3 wins term 4 with 2 of 3 votes. | n3 has the votes of n2 and n3. It appends the empty entry 6.",
         "n2 rejects: its entry 5 is not the leader’s. | n3 has term 3 at prevLogIndex 5, and n2 has term 2.",
@@ -248,7 +248,7 @@ describe('the steps of', () => {
     `);
     expect(captionsOf(steps, CHINESE)).toMatchInlineSnapshot(`
       [
-        "n3 超时，竞选任期 4。 | 用户触发了 n3 的超时。",
+        "n3 超时，竞选任期 4。 | n3 的超时是人为触发的。",
         "n1、n2 投票给 n3：对方的日志够新。 | 先比末尾条目的任期：n3 是 3，n1 是 2。",
         "n3 以 3 票中的 2 票赢得任期 4。 | n3 的选票来自 n2、n3。随即追加空条目 6。",
         "n2 拒绝：条目 5 与 Leader 的不同。 | 在 prevLogIndex 5 处，n3 是任期 3，n2 是任期 2。",
@@ -313,7 +313,7 @@ describe('the steps of', () => {
     const steps = await stepUntil(run, () => haveEqualLogs(run));
     expect(captionsOf(steps)).toMatchInlineSnapshot(`
       [
-        "n1 times out and runs for term 8. | The user has triggered the timeout of n1.",
+        "n1 times out and runs for term 8. | The timeout of n1 was triggered on purpose.",
         "n4 and n5 refuse n1 for its older log, but n2, n3, n6 and n7 vote for it. | n4 ends in term 6 like n1, so length decides: n1 has 10 entries, and n4 has 11.",
         "n1 wins term 8 with 4 of 7 votes. | n1 has the votes of n1, n2, n3 and n6. It appends the empty entry 11.",
         "n7 rejects: its entry 10 is not the leader’s. | n1 has term 6 at prevLogIndex 10, and n7 has term 3.",
