@@ -75,6 +75,14 @@ const REPLAYS: Record<string, readonly Step[]> = {
     ['click', 'button Link n2–n3, connected. Press to cut'],
     ['press', '1'],
   ],
+  'a bar shows what fits after a change of language': [
+    ['resize', 350, 600],
+    ['open', ''],
+    ['pause'],
+    ['click', 'button 中文'],
+    ['pause'],
+    ['reload'],
+  ],
   'a comparison scrolls in a tiny window': [
     ['font', 20],
     ['resize', 1280, 800],

@@ -38,7 +38,8 @@ export function Bar({ items: given, menuName, menuSubject, className = '', ...pr
   const placed = items.filter(({ content }) => content !== undefined);
   const isMenuNeeded = placed.length < items.length;
   const refit = useEffectEvent((element: HTMLElement) => applyFit(element, placed, isMenuNeeded));
-  const itemsKey = placed.map(({ id, hideAt, menuItems }) => `${id} ${hideAt} ${menuItems !== undefined}`).join();
+  // A hidden item has no size to observe, so the menu's label stands for the language of all labels.
+  const itemsKey = [more, ...placed.map(({ id, hideAt, menuItems }) => `${id} ${hideAt} ${menuItems !== undefined}`)].join();
   const fitted = useRef<string>(undefined);
 
   useLayoutEffect(() => {
