@@ -55,7 +55,6 @@ test('a screen reader is not given the previous request while the next one is un
   await expect(events.first()).toContainText('put color green');
   await typeLine(page, 'put a 1');
   await advanceBy(page, 5_000);
-  await expect(events).toHaveCount(0);
-  await advanceBy(page, SECOND);
   await expect(events.first()).toContainText('put a 1');
+  await expect(events.last()).not.toContainText('returns OK');
 });

@@ -33,13 +33,13 @@ export function SequenceDiagram() {
   );
   const { surface, size, hasCaption, rootAttributes, onKeyDown } = useDiagramSurface('sequence', controller, describe);
 
-  usePainter(() => {
+  usePainter((run) => {
     if (canvas.current !== null) controller.paint(canvas.current, size.current, labels);
     setCaption(describe(controller.selectedEvent()));
     setFolded(controller.painted()?.diagram.isFolded ?? false);
-    // An exchange that unfolds changes too often for a screen reader.
+    // During playback, an exchange that unfolds changes too often for a screen reader.
     const shown = controller.painted()?.input.exchange;
-    setExchange(shown?.isUnfolding ? undefined : shown);
+    setExchange(shown?.isUnfolding && run.state().playing ? undefined : shown);
   }, 'second');
 
   useEffect(() => app.sequence.subscribe(({ filter }, before) => filter !== before.filter && app.scheduler.invalidate()), [app]);
