@@ -174,8 +174,8 @@ challenge:
     en: "Make a put take at least 160\u00a0ms. `--endpoints=n2:2379` sends a command to n2."
     zh: "让一次 put 至少耗时 160\u00a0ms。加上 `--endpoints=n2:2379`，命令就会发给 n2。"
   why:
-    en: "The put crossed the slow link twice, for example from n3 to the leader and back: 2 × 80 ms."
-    zh: "这次 put 在慢链路上走了一个来回，例如由 n3 转发给 Leader 再返回：2 × 80 ms。"
+    en: "A put waits for each link that it crosses. With the starting latencies, going from n3 to the leader and back takes 2 × 80 ms."
+    zh: "put 每经过一条链路都要等待。按初始的延迟，由 n3 转发给 Leader 再返回就需要 2 × 80 ms。"
   draw: [links, roles, latencies, elapsed, clients, appends, replies]
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
