@@ -201,7 +201,9 @@ function keepDigits(expression: Expression, token: string, previous: string): st
 
 function checkToken(expression: Expression, at: number): string {
   const { tokens, hasBigIntegers } = expression;
-  const [previous = '', token = '', next = ''] = [tokens[at - 1], tokens[at], tokens[at + 1]];
+  const previous = tokens[at - 1] ?? '';
+  const token = tokens[at] ?? '';
+  const next = tokens[at + 1] ?? '';
   // A format before a string applies to that string's interpolations.
   const takesInput = !next.startsWith('"');
   if (/^@(?:base64|uri|html)$/.test(token) && takesInput) return `(${hasBigIntegers ? '__text | ' : ''}tostring | ${token})`;
