@@ -206,7 +206,7 @@ test('a session whose member was removed says so, and offers another member', as
   await advanceBy(page, 6 * SECOND);
   await expect
     .poll(async () => (await consoleLines(page)).at(-1)?.text)
-    .toMatch(/^n2 had been removed from the cluster\. Before you retry, connect to n\d\.$/);
+    .toMatch(/^n2 had been removed from the cluster\. To retry, connect to n\d\.$/);
   await reconnectButton.click();
   await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2], client 2$/);
   expect(await runLine(page, 'put a 1')).toEqual(['OK']);

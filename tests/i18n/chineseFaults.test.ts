@@ -57,7 +57,7 @@ test('advice names each repair once, and follows the outcome only in Chinese', (
   const remedy = { starts: [], faults, isMinimal: true, claims: [] };
   const advised = diagnosis({ advice: [{ remedy, retryAt: undefined, isAtOnce: true, claims: [] }] });
   expect(formatDiagnosis(zh, advised, true, '结果。')).toBe('结果。可以关闭丢包模拟，并放行被拦截的 MsgApp，然后重试。');
-  expect(formatDiagnosis(en, advised, true, 'Outcome.')).toMatch(/^Before you retry.* Outcome\.$/);
+  expect(formatDiagnosis(en, advised, true, 'Outcome.')).toMatch(/^To retry.* Outcome\.$/);
 });
 
 function advising(remedy: Partial<Remedy>): Diagnosis['advice'][number] {

@@ -165,7 +165,7 @@ test.each([
   const advice = `${verdict(frame)?.replace('certain: ', '')} ${repair}`;
   for (const type of ['noElection', 'noLeader', 'quorum', 'role', 'call'] as const)
     expect(why(cluster, { type, member: 2, call: 9 }).join(' ')).toContain(advice);
-  expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*Before you retry, ${repairInHint}`));
+  expect(plain(hintAt(frame, 'put'))).toMatch(new RegExp(`No leader could be elected\\..*To retry, ${repairInHint}`));
   for (const claim of new Map(claimsOf(frame).map((each) => [JSON.stringify(each), each])).values())
     if (claim.type !== 'fails')
       expect([claim, testClaim(cluster.run, claim, createPrng(1, 'claims')).type]).toEqual([claim, 'true']);

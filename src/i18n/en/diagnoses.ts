@@ -177,7 +177,7 @@ export const diagnoses = {
     `${[...repairs, ...(ask === undefined ? [] : [`connect to ${ask}`])].join(' and ')}${isMinimal ? '' : ' (fewer repairs may be enough)'}`,
   advice: (options: readonly string[], isPast: boolean) => {
     const text = options.join(', or ');
-    return isPast ? `Before you retry, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
+    return isPast ? `To retry, ${text}.` : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
   },
   rejoined: (member: string) => `${member} has rejoined the cluster since. Retry.`,
   retry: (member: string, isAtOnce: boolean, isPast: boolean): string => {

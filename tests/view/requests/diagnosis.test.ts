@@ -15,7 +15,7 @@ it('a put at the old leader of a partition was appended there, and had no quorum
   const { fault, failedPut, hintOf, deadline, frame } = cluster();
   fault('split 1,2 | 3');
   expect(failedPut(3)).toMatch(
-    /^The write is lost and will never commit\. n3 appended the write, but got too few acknowledgements\. n3 reached 1 of 3 voters, including itself; quorum is 2\. Before you retry, heal the partition, or connect to n\d\.$/,
+    /^The write is lost and will never commit\. n3 appended the write, but got too few acknowledgements\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To retry, heal the partition, or connect to n\d\.$/,
   );
   expect(hintOf(deadline(3), chinese)).toMatch(
     /^这次写入没有生效，以后也不会提交。n3 已把写入追加到日志，但当时没有得到多数派的确认。.*可以修复分区，或者改连 n\d，然后重试。/,
@@ -96,26 +96,26 @@ it('names a link that is cut in one direction or both, also for localhost and fo
   const { fault, hintOf } = cluster();
   fault('cut 2-3');
   expect(hintOf({ code: 'watchWithoutLeader', endpoints: [':2379'] })).toBe(
-    'n2 could not reach the leader, n3. Before you retry, heal the link n2–n3, or connect to n1.',
+    'n2 could not reach the leader, n3. To retry, heal the link n2–n3, or connect to n1.',
   );
 });
 
 it('advises healing several cut links together', () => {
   const { fault, failedPut } = cluster();
   fault('cut 1-3', 'cut 2-3');
-  expect(failedPut(3)).toContain('Before you retry, heal the cut links, or connect to');
+  expect(failedPut(3)).toContain('To retry, heal the cut links, or connect to');
 });
 
 it('advises starting only members that can start, and all that are needed', () => {
   const { fault, wait, failedPut, hintOf, deadline } = cluster();
   fault('stop 1', 'stop 2');
-  expect(failedPut(3)).toContain('Before you retry, start n1 or n2.');
+  expect(failedPut(3)).toContain('To retry, start n1 or n2.');
   fault('wipe 2', 'start 2');
   wait(1);
-  expect(failedPut(3)).toContain('Before you retry, start n1.');
+  expect(failedPut(3)).toContain('To retry, start n1.');
   fault('stop 3');
   expect(hintOf(deadline(3))).toMatch(
-    /^The write is lost and will never commit\. n3 was not running\. Before you retry, start n1 and n3\./,
+    /^The write is lost and will never commit\. n3 was not running\. To retry, start n1 and n3\./,
   );
 });
 
@@ -130,7 +130,7 @@ it('a learner refuses a put, and is not counted as a voter', () => {
   put(4);
   wait(0.01);
   expect(hintOf({ code: 'refused', error: 'learnerNotSupported', endpoints: ['n4:2379'] })).toBe(
-    'n4 was a learner, which refuses nearly all requests except serializable reads and endpoint status. Before you retry, start n1 or n2 and connect to n3.',
+    'n4 was a learner, which refuses nearly all requests except serializable reads and endpoint status. To retry, start n1 or n2 and connect to n3.',
   );
 });
 

@@ -47,7 +47,7 @@ describe('advice', () => {
   it('offers any one of three stopped members, also without PreVote', () => {
     const scene = cluster(5, PAPER);
     scene.fault('stop 3', 'stop 4', 'stop 5');
-    expect(scene.failedPut(1)).toContain('Before you retry, start any one of n3, n4 and n5.');
+    expect(scene.failedPut(1)).toContain('To retry, start any one of n3, n4 and n5.');
     expectTrueClaim(scene, 'succeeds');
   });
 

@@ -83,7 +83,7 @@ it('a member that crashed during a write may have persisted it, unlike one that 
     const frame = frameOf([stopped, ...others], { calls: [{ ...callOf(1), index, term: index > 0 ? 1 : 0 }] });
     return format(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
   };
-  expect(hintText(0)).toBe('n1 was not running. Before you retry, start n1, or connect to n3.');
+  expect(hintText(0)).toBe('n1 was not running. To retry, start n1, or connect to n3.');
   expect(hintText(4)).toMatch(/The outcome of the write was unknown at that point\.$/);
 });
 
