@@ -185,7 +185,7 @@ interface SummaryFacts {
     leader: number;
     isRead: boolean;
   };
-  /** What held a request up before Raft could serve it. `oldLeader` is the fault of the leader that its election replaced. */
+  /** Why a request was delayed. If it waited for an election, `oldLeader` is the previous leader and its fault. */
   delay: RequestDelay & { isRead: boolean; oldLeader: Pick<ReasonOf<'setback'>, 'fault' | 'members' | 'leader'> | undefined };
   wonCampaign: {
     winner: number;
